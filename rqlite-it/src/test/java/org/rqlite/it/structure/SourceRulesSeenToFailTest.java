@@ -43,12 +43,7 @@ class SourceRulesSeenToFailTest {
                 Arguments.of("no JUL but in the server's logging", List.of("import java.util.logging.Logger;")),
                 Arguments.of(
                         "no place of a machine named",
-                        List.of(
-                                "cd /root/project",
-                                "\"/work/a\"",
-                                "/home/anna/x",
-                                "file:/Users/anna/x",
-                                "/tmp/abc/x")),
+                        List.of("cd /root/project", "\"/work/a\"", "/home/anna/x", "file:/Users/anna/x", "/tmp/abc/x")),
                 Arguments.of(
                         "no library of the banned",
                         List.of(
