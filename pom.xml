@@ -18,6 +18,7 @@
   </licenses>
 
   <modules>
+    <module>third-party/bcrypt</module>
     <module>third-party/ratis</module>
     <module>third-party/jetcd</module>
     <module>rqlite-bom</module>
@@ -30,6 +31,7 @@
     <module>rqlite-disco-etcd</module>
     <module>rqlite-disco-consul</module>
     <module>rqlite-engine</module>
+    <module>rqlite-security</module>
     <module>rqlite-store</module>
     <module>rqlite-http</module>
     <module>rqlite-server</module>
@@ -59,6 +61,7 @@
     <netty.version>4.2.18.Final</netty.version>
     <ratis.version>3.3.0</ratis.version>
     <slf4j.version>2.0.17</slf4j.version>
+    <spring.security.version>7.2.0</spring.security.version>
     <sqlite.version>3.54.1.0</sqlite.version>
     <!-- the newest of which each part that we need exists, vertx-grpc included -->
     <vertx.version>5.1.2</vertx.version>
@@ -173,6 +176,21 @@
         <groupId>org.rqlite</groupId>
         <artifactId>rqlite-engine</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.rqlite</groupId>
+        <artifactId>rqlite-security</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.rqlite</groupId>
+        <artifactId>rqlite-thirdparty-bcrypt</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.springframework.security</groupId>
+        <artifactId>spring-security-crypto</artifactId>
+        <version>${spring.security.version}</version>
       </dependency>
       <dependency>
         <groupId>org.rqlite</groupId>

@@ -62,4 +62,17 @@ public final class Ports {
             throw new UncheckedIOException(e);
         }
     }
+
+    /// Ten free ones in a row, for the commands of documents, which count in the last digit.
+    ///
+    /// @return the digits before it
+    public static int freeTen() {
+        var row = 0;
+        for (var tries = 0; tries < RANGE; tries++) {
+            var port = next();
+            row = isFree(port) ? row + 1 : 0;
+            if (row >= 10 && port % 10 == 9) return port / 10;
+        }
+        throw new IllegalStateException("no ten free ports in a row");
+    }
 }

@@ -1,0 +1,180 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.rqlite.security;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class AuthorizerTest {
+    private static final InetAddress HERE = InetAddress.ofLiteral("192.0.2.1");
+    private static final String HASH =
+            "$2a$05$CCCCCCCCCCCCCCCCCCCCC.E5YPO9kmyuRGyh0XouQYb4YMJKvyOeW"; // of U*U, by libxcrypt
+    private static final String BOB = "[{'username':'bob','password':'%s','perms':['query']}]";
+
+    @TempDir
+    Path folder;
+
+    @ParameterizedTest
+    @CsvSource({
+        "bob, sécret:1, QUERY, true",
+        "bob, sécret:1, EXECUTE, false",
+        "bob, sécret, QUERY, false",
+        "bob, '', QUERY, false",
+        "Bob, sécret:1, QUERY, false",
+        "root, U*U, REMOVE, true",
+        "root, U*V, REMOVE, false",
+        "root, " + HASH + ", REMOVE, false",
+        "eve, U*U, QUERY, false",
+        "bob, U*U, QUERY, false",
+        "'', '', READY, true",
+        "bob, wrong, READY, true",
+        "'', '', QUERY, false",
+        "*, '', QUERY, false"
+    })
+    void judgesAsRqliteDoes(String name, String password, Permission permission, boolean allowed) throws IOException {
+        var authorizer =
+                read("[{'username':'bob','password':'sécret:1','perms':['query']},{'username':'*','perms':['ready']},"
+                        + "{'Username':'root','Password':'" + HASH + "','Perms':['all']}]");
+        var sent = Credentials.of(new Credentials(name, password).header());
+
+        for (var again = 0; again < 2; again++) {
+            assertThat(authorizer.allows(sent, HERE, granted -> granted.contains(permission)))
+                    .isEqualTo(allowed);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "Basic", "Basic !", "Basic Ym9i", "Basic OnB3", "Bearer Ym9iOnB3", "Checked"})
+    void aMalformedHeaderIsNobody(String header) {
+        assertThat(Credentials.of(header)).isEqualTo(Credentials.ANONYMOUS);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "`` | should have an array",
+                "{'password':'hush'} | should have an array",
+                "[{'username':'a','password':hush}] | is no JSON at line 1",
+                "[{'username':'a','password':'hush'} | is no JSON",
+                "[{'username':'a','password':'hush'},{'username':'b'}] | has no password for user b",
+                "[{'password':'hush'}] | has no username",
+                "[{'username':'a:hush','password':'x'}] | has a colon",
+                "[{'username':'a','password':'$2a$10$hush'}] | no whole bcrypt hash",
+                "[{'username':'a','password':1234}] | a text in quotes",
+                "[{'username':'*','perms':'all'}] | an array of permissions",
+                "[][] | should have its end"
+            })
+    void aBrokenFileIsRefusedWithoutShowingAPassword(String text, String fault) {
+        assertThatThrownBy(() -> read(text))
+                .hasMessageContaining("users.json")
+                .hasMessageContaining(fault)
+                .hasMessageNotContaining("hush");
+    }
+
+    @Test
+    void likelyMistakesAreToldAndNoEntryInheritsFromAnother() throws IOException {
+        var authorizer = read(
+                "[{'username':'bob','password':'a','perms':['querry','all']},\n{'username':'bob','password':'b','perm':['all']}]");
+
+        assertThat(authorizer.warnings())
+                .map(warning -> warning.substring(file().toString().length() + 1))
+                .containsExactly(
+                        "has the unknown permission \"querry\" in line 1, which does nothing: did you mean query?",
+                        "has the unknown key \"perm\" in line 2, which does nothing: did you mean perms?",
+                        "names user bob again in line 2: only the last entry counts",
+                        "has the plain passwords of bob: rqlited hash-password makes a hash to put there");
+        assertThat(mayQuery(authorizer, "b")).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE"})
+    void readsWhatWindowsSaves(String charset) throws IOException {
+        Files.writeString(file(), "\uFEFF" + BOB.formatted("é").replace('\'', '"') + "\r\n", Charset.forName(charset));
+
+        assertThat(mayQuery(Authorizer.read(file()), "é")).isTrue();
+    }
+
+    @Test
+    void aChangedFileCountsAndABrokenOneKeepsTheOld() throws IOException {
+        var authorizer = read(BOB.formatted(HASH));
+        var watched = authorizer.file().orElseThrow();
+        assertThat(mayQuery(authorizer, "U*U")).isTrue();
+
+        write("[{");
+        settle(watched);
+        assertThat(watched.isBroken()).isTrue();
+        Files.delete(file());
+        settle(watched);
+        assertThat(mayQuery(authorizer, "U*U")).isTrue();
+
+        write(BOB.formatted(Password.hash("new", new SecureRandom()).orElseThrow()));
+        settle(watched);
+        assertThat(watched.isBroken()).isFalse();
+        assertThat(mayQuery(authorizer, "U*U")).isFalse();
+        assertThat(mayQuery(authorizer, "new")).isTrue();
+    }
+
+    @Test
+    void whoGuessesIsSlowedDownAndNeverLockedOut() throws IOException {
+        var authorizer = read(BOB.formatted("right"));
+        for (var guess = 0; guess < 6; guess++)
+            assertThat(mayQuery(authorizer, "guess" + guess)).isFalse();
+
+        var begun = System.nanoTime();
+        assertThat(mayQuery(authorizer, "right")).isTrue();
+
+        assertThat(Duration.ofNanos(System.nanoTime() - begun)).isGreaterThanOrEqualTo(Duration.ofMillis(200));
+    }
+
+    @Test
+    void theDelayIsBoundedSparesOthersAndIsForgotten() {
+        var now = new AtomicLong();
+        var throttle = new Throttle(now::get);
+        var neighbour = InetAddress.ofLiteral("2001:db8::ffff");
+        for (var guess = 0; guess < 100; guess++) throttle.failed(InetAddress.ofLiteral("2001:db8::" + guess));
+        throttle.admitted(neighbour, "bob");
+
+        assertThat(throttle.delay(neighbour)).hasSeconds(1);
+        assertThat(throttle.delay(HERE)).isZero();
+        assertThat(throttle.spares(neighbour, "bob")).isTrue();
+        assertThat(throttle.spares(neighbour, "root")).isFalse();
+        now.set(Duration.ofMinutes(10).toNanos());
+        assertThat(throttle.delay(neighbour)).isZero();
+    }
+
+    static void settle(Reloaded<?> files) {
+        for (var look = 0; look < 3; look++) files.look();
+    }
+
+    private static boolean mayQuery(Authorizer authorizer, String password) {
+        return authorizer.allows(new Credentials("bob", password), HERE, granted -> granted.contains(Permission.QUERY));
+    }
+
+    private Authorizer read(String text) throws IOException {
+        write(text);
+        return Authorizer.read(file());
+    }
+
+    private void write(String text) throws IOException {
+        Files.writeString(file(), text.replace('\'', '"'));
+    }
+
+    private Path file() {
+        return folder.resolve("users.json");
+    }
+}
