@@ -84,7 +84,7 @@
               <goal>unpack-dependencies</goal>
             </goals>
             <configuration>
-              <includeArtifactIds>rqlite-thirdparty-ratis,rqlite-thirdparty-jetcd</includeArtifactIds>
+              <includeArtifactIds>rqlite-thirdparty-bcrypt,rqlite-thirdparty-ratis,rqlite-thirdparty-jetcd</includeArtifactIds>
               <includes>META-INF/legal/**</includes>
               <fileMappers>
                 <org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>

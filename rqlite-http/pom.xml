@@ -23,6 +23,10 @@
       <artifactId>rqlite-api</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.rqlite</groupId>
+      <artifactId>rqlite-security</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.helidon.webserver</groupId>
       <artifactId>helidon-webserver</artifactId>
     </dependency>
@@ -47,6 +51,11 @@
     <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.rqlite</groupId>
+      <artifactId>rqlite-testkit</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -31,6 +31,10 @@
     </dependency>
     <dependency>
       <groupId>org.rqlite</groupId>
+      <artifactId>rqlite-security</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.rqlite</groupId>
       <artifactId>rqlite-store</artifactId>
     </dependency>
     <dependency>

@@ -27,6 +27,10 @@
     </dependency>
     <dependency>
       <groupId>org.rqlite</groupId>
+      <artifactId>rqlite-security</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.rqlite</groupId>
       <artifactId>rqlite-engine</artifactId>
     </dependency>
     <dependency>

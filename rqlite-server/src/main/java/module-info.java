@@ -14,6 +14,7 @@ module org.rqlite.server {
     requires jdk.unsupported;
     requires org.rqlite.api;
     requires org.rqlite.http;
+    requires org.rqlite.security;
     requires org.rqlite.store;
     requires org.slf4j;
     requires tools.jackson.core;

@@ -6,6 +6,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 module org.rqlite.store {
     requires transitive org.rqlite.api;
+    requires transitive org.rqlite.security;
     requires org.rqlite.engine;
     requires org.rqlite.thirdparty.ratis;
     requires static org.jspecify;

@@ -3,6 +3,7 @@ package org.rqlite.api;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 
 /// A node's way into a cluster: whoever launches the node drives it, the store keeps it safe (I7).
@@ -83,6 +84,15 @@ public interface Formation {
     /// @param timeout longest wait
     /// @return a node's node-to-node port, this node's own or another's, something else, or nothing
     Door probe(String address, Duration timeout);
+
+    /// Why what answers at an address cannot be spoken to as a node, such as what is wrong with its certificate.
+    ///
+    /// @param address `host:port`
+    /// @param timeout longest wait
+    /// @return empty if nothing is known
+    default Optional<String> obstacle(String address, Duration timeout) {
+        return Optional.empty();
+    }
 
     /// A cluster that one node can found alone.
     ///

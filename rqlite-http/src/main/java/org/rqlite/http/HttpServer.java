@@ -30,6 +30,7 @@ import org.rqlite.api.Services;
 import org.rqlite.api.disco.HostPort;
 import org.rqlite.api.metrics.Metrics;
 import org.rqlite.http.guard.Deadlines;
+import org.rqlite.http.guard.FileLimit;
 import org.rqlite.http.guard.Guard;
 import org.rqlite.http.guard.GuardedSocketOptions;
 import org.rqlite.http.guard.ListenerWatch;
@@ -40,6 +41,7 @@ import org.rqlite.http.route.CommonHeaders;
 import org.rqlite.http.route.EarlyAnswer;
 import org.rqlite.http.route.Front;
 import org.rqlite.http.route.Node;
+import org.rqlite.security.ApiSecurity;
 
 /// A node's HTTP server, from its start to its stop.
 public final class HttpServer implements AutoCloseable {
@@ -91,24 +93,33 @@ public final class HttpServer implements AutoCloseable {
     ///
     /// @param config settings
     /// @param parts what it speaks for
+    /// @param security who is let in
     /// @return the running server, which the caller closes
     /// @throws UncheckedIOException if the address cannot be bound
-    public static HttpServer start(HttpConfig config, Parts parts) {
+    public static HttpServer start(HttpConfig config, Parts parts, ApiSecurity security) {
         var wanted = config.host().isEmpty()
                 ? new InetSocketAddress(config.port())
                 : new InetSocketAddress(config.host(), config.port());
         var bound = bindable(wanted);
         var timeouts = config.timeouts();
+        var connectionsMax = connectionsMax(config, security);
         var guard = Guard.start(
                 new Deadlines(timeouts.head(), timeouts.stall(), timeouts.body(), timeouts.write(), timeouts.idle()),
-                config.limits().connectionsMax());
-        var headers = new CommonHeaders(parts.version(), config.allowOrigin());
+                connectionsMax);
+        var headers = new CommonHeaders(parts.version(), config.allowOrigin(), security.authorizer());
         withoutDiscovery();
         Database database =
                 (request, results) -> parts.services().get().database().run(request, results);
         var queue = WriteQueue.start(bounds(config), database, unixNanos(parts.start()), parts.metrics());
         var node = new Node(
-                database, parts.services(), queue, parts.status(), parts.halt(), parts.metrics(), parts.variables());
+                database,
+                parts.services(),
+                queue,
+                parts.status(),
+                parts.halt(),
+                parts.metrics(),
+                parts.variables(),
+                security);
         var limits = config.limits();
         var memory = new MemoryBudget(limits.memoryBytes());
         var front = new Front(
@@ -118,7 +129,8 @@ public final class HttpServer implements AutoCloseable {
                 guard,
                 new Front.Bounds(memory, limits.bodyBytesMax(), timeouts.write()));
         var server = settings(config, bound, headers)
-                .addConnectionSelector(Protocols.selector(config, guard, memory))
+                .maxTcpConnections(connectionsMax)
+                .addConnectionSelector(Protocols.selector(config, guard, memory, security.tls()))
                 .connectionOptions(new GuardedSocketOptions(guard))
                 .routing(HttpRouting.builder().addFilter(front).error(Throwable.class, front))
                 .build()
@@ -130,6 +142,11 @@ public final class HttpServer implements AutoCloseable {
         }
         var watch = ListenerWatch.start(reachable(bound), WATCH_PERIOD, parts.halt());
         return new HttpServer(server, guard, watch, queue, bound, front::answered);
+    }
+
+    private static int connectionsMax(HttpConfig config, ApiSecurity security) {
+        var most = config.limits().connectionsMax();
+        return security.tls().isPresent() ? Math.min(most, FileLimit.tlsConnections()) : most;
     }
 
     // from within this process
@@ -195,7 +212,6 @@ public final class HttpServer implements AutoCloseable {
                         .contentEncodingsDiscoverServices(false)
                         .build())
                 .directHandlers(direct.build())
-                .maxTcpConnections(config.limits().connectionsMax())
                 .idleConnectionTimeout(NEVER)
                 .idleConnectionPeriod(NEVER)
                 .shutdownGracePeriod(config.shutdownGrace())

@@ -6,11 +6,13 @@ import io.helidon.webserver.http1.Http1ConnectionSelector;
 import io.helidon.webserver.http2.Http2Config;
 import io.helidon.webserver.http2.Http2ConnectionSelector;
 import io.helidon.webserver.spi.ServerConnectionSelector;
+import java.util.Optional;
 import org.rqlite.http.guard.Guard;
 import org.rqlite.http.guard.MemoryBudget;
 import org.rqlite.http.guard.ProtocolSelector;
+import org.rqlite.security.Tls;
 
-/// What a client may speak: HTTP/1.1, or HTTP/2 if it knows beforehand that it is there.
+/// What a client may speak: HTTP/1.1, or HTTP/2 if ALPN has told it so or it knows beforehand.
 final class Protocols {
     static final int HEADERS_SIZE_MAX = 16 * 1024;
     private static final int EXCHANGES_MAX = 100; // at a time over one connection of HTTP/2
@@ -18,10 +20,11 @@ final class Protocols {
 
     private Protocols() {}
 
-    static ProtocolSelector selector(HttpConfig config, Guard guard, MemoryBudget memory) {
+    static ProtocolSelector selector(HttpConfig config, Guard guard, MemoryBudget memory, Optional<Tls> tls) {
         return new ProtocolSelector(
                 guard,
                 memory,
+                tls,
                 Http1ConnectionSelector.builder()
                         .config(new Http1Settings(guard))
                         .build(),

@@ -26,6 +26,7 @@ import org.rqlite.api.SnapshotResult;
 import org.rqlite.api.Verification;
 import org.rqlite.api.metrics.Metrics;
 import org.rqlite.http.result.Cells;
+import org.rqlite.security.ApiSecurity;
 
 /// A process of its own with the default limits: each query answers as many megabytes as its text says,
 /// each backup as many as its one table does.
@@ -44,7 +45,7 @@ public final class ChildMain {
         var services = new Services(ChildMain::run, ChildMain::backUp, new Swallowing(), new Alone(), new Nothing());
         var parts = new HttpServer.Parts(
                 () -> services, new TreeMap<>(), "v10-test", halt, TestNode.START, new Metrics(), new TreeMap<>());
-        try (var server = HttpServer.start(config, parts)) {
+        try (var server = HttpServer.start(config, parts, ApiSecurity.none())) {
             System.out.println("port=" + server.address().getPort());
             while (System.in.read() >= 0) {}
         }

@@ -36,6 +36,7 @@ import org.rqlite.api.Services;
 import org.rqlite.api.SnapshotResult;
 import org.rqlite.api.Verification;
 import org.rqlite.api.metrics.Metrics;
+import org.rqlite.security.ApiSecurity;
 
 /// A server over a database and a cluster that do what a test tells them.
 public final class TestNode implements AutoCloseable {
@@ -104,7 +105,7 @@ public final class TestNode implements AutoCloseable {
 
     private final HttpServer server;
 
-    private TestNode(HttpConfig config) {
+    private TestNode(HttpConfig config, ApiSecurity security) {
         var status = new TreeMap<String, DiagnosticSource>(Map.of(
                 "store",
                 () -> Diagnostic.section(Map.of(
@@ -117,7 +118,9 @@ public final class TestNode implements AutoCloseable {
         Halt halt = (reason, message, _) -> halts.add(reason + " " + message);
         var services = new Services(this::run, this::backUp, new Loading(), new Members(), new Comparison());
         server = HttpServer.start(
-                config, new HttpServer.Parts(() -> services, status, "v10-test", halt, START, metrics, variables));
+                config,
+                new HttpServer.Parts(() -> services, status, "v10-test", halt, START, metrics, variables),
+                security);
     }
 
     /// With limits and timeouts that tests can live with.
@@ -127,7 +130,12 @@ public final class TestNode implements AutoCloseable {
 
     /// With these settings.
     public static TestNode start(HttpConfig config) {
-        return new TestNode(config);
+        return start(config, ApiSecurity.none());
+    }
+
+    /// With users or TLS.
+    public static TestNode start(HttpConfig config, ApiSecurity security) {
+        return new TestNode(config, security);
     }
 
     /// The settings of [#start()].

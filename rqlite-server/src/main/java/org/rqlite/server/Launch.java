@@ -27,6 +27,9 @@ import org.rqlite.server.flags.Remarks;
 import org.rqlite.server.flags.Usage;
 import org.rqlite.server.flags.Validation;
 import org.rqlite.server.logging.Logging;
+import org.rqlite.server.security.Security;
+import org.rqlite.server.security.SecurityFlagException;
+import org.rqlite.server.security.SecurityWatch;
 
 /// One run of the process, from the command line to the exit code.
 ///
@@ -41,6 +44,9 @@ record Launch(List<String> arguments, PrintStream output, PrintStream error, Hal
     ExitCode run() {
         if (!arguments.isEmpty() && arguments.getFirst().equals("doctor")) {
             return new DoctorCommand(arguments.subList(1, arguments.size()), output, error).run();
+        }
+        if (!arguments.isEmpty() && arguments.getFirst().equals("hash-password")) {
+            return new HashPasswordCommand(arguments.subList(1, arguments.size()), output, error).run();
         }
         if (!arguments.isEmpty() && arguments.getFirst().equals("recover")) {
             return new RecoverCommand(arguments.subList(1, arguments.size()), output, error, halt).run();
@@ -83,7 +89,7 @@ record Launch(List<String> arguments, PrintStream output, PrintStream error, Hal
         }
         try (var _ = Logging.start(ServerConfig.log(line), error)) {
             return serve(ConfigPipe.taken(line), version);
-        } catch (StartException | DiscoveryFlagException e) {
+        } catch (StartException | DiscoveryFlagException | SecurityFlagException e) {
             LOG.log(Level.ERROR, e.getMessage());
             return ExitCode.START_FAILED;
         }
@@ -116,11 +122,17 @@ record Launch(List<String> arguments, PrintStream output, PrintStream error, Hal
         });
 
         if (line.toggle("check")) check(line, providers);
+        var security = Security.read(line, System.getenv());
         var discovery = discovery(line, providers);
         try (var _ = Profiles.start(ServerConfig.profiles(line));
                 var _ = IdleHeap.start();
+                var _ = SecurityWatch.start(security);
                 var node = Node.start(
-                        ServerConfig.of(line), discovery, new Program(version, LaunchCommand.words(arguments)), halt)) {
+                        ServerConfig.of(line),
+                        security,
+                        discovery,
+                        new Program(version, LaunchCommand.words(arguments)),
+                        halt)) {
             node.form(signals);
             signals.await();
         } finally {

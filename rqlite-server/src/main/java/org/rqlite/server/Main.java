@@ -17,6 +17,7 @@ final class Main {
         // whatever its TTL, and reads this once, before the first look-up
         Security.setProperty("networkaddress.cache.ttl", "0");
         Security.setProperty("networkaddress.cache.negative.ttl", "0");
+        System.setProperty("jdk.tls.rejectClientInitiatedRenegotiation", "true"); // one handshake a connection (I10)
         BeansOnDemand.install();
         var halt = ProcessHalt.ofThisProcess();
         Thread.setDefaultUncaughtExceptionHandler(halt::uncaught);

@@ -13,12 +13,15 @@ import org.rqlite.api.Peer;
 import org.rqlite.api.disco.HostPort;
 import org.rqlite.api.metrics.Metrics;
 import org.rqlite.http.HttpServer;
+import org.rqlite.security.ApiSecurity;
 import org.rqlite.server.discovery.OpenDiscovery;
 import org.rqlite.server.doctor.DataFolder;
 import org.rqlite.server.doctor.Finding;
 import org.rqlite.server.doctor.ListenAddresses;
 import org.rqlite.server.formation.Forming;
 import org.rqlite.server.formation.WayIn;
+import org.rqlite.server.security.Security;
+import org.rqlite.server.security.SecurityWatch;
 import org.rqlite.store.FolderState;
 import org.rqlite.store.Store;
 import org.rqlite.store.StoreException;
@@ -33,12 +36,15 @@ final class Node implements AutoCloseable {
     private final HttpServer http;
     private final Store store;
     private final ServerConfig config;
+    private final Security security;
     private final Optional<Discovering> discovering;
 
-    private Node(HttpServer http, Store store, ServerConfig config, Optional<Discovering> discovering) {
+    private Node(
+            HttpServer http, Store store, ServerConfig config, Security security, Optional<Discovering> discovering) {
         this.http = http;
         this.store = store;
         this.config = config;
+        this.security = security;
         this.discovering = discovering;
     }
 
@@ -47,27 +53,31 @@ final class Node implements AutoCloseable {
     ///
     /// @param discovery closed by the caller, after this
     /// @throws StartException if a part does not start; those started before are stopped again
-    static Node start(ServerConfig config, Optional<OpenDiscovery> discovery, Program program, Halt halt) {
+    static Node start(
+            ServerConfig config, Security security, Optional<OpenDiscovery> discovery, Program program, Halt halt) {
         var clock = WrongClock.configured();
         var version = program.version();
-        prepare(config);
+        prepare(config, security);
 
         var raftAddress = config.addresses().raftAdvertised();
         var nodeId = config.nodeId().orElse(raftAddress);
-        var discovering = discovery.map(open -> new Discovering(open, config.formation(), halt, clock));
+        var discovering =
+                discovery.map(open -> new Discovering(open, config.formation().with(security.client()), halt, clock));
         var late = new LateStore(
                 new Peer(nodeId, "", raftAddress, config.formation().self().voter()));
         var sources = new StatusSources(version, clock).sources();
         sources.put("store", late);
         sources.put("network", new NetworkReport());
         sources.put("cluster", StatusSources.cluster(() -> late.get().cluster().self()));
-        sources.put("mux", StatusSources.mux(config.addresses().raftBind().toString()));
+        sources.put("mux", StatusSources.mux(config.addresses().raftBind().toString(), security.peers()));
         discovering.ifPresent(part -> sources.put("disco", part));
 
         var metrics = new Metrics();
         ProcessMetrics.show(metrics, program);
+        SecurityWatch.show(metrics, security);
         var http = listen(
                 config,
+                security.api(),
                 new HttpServer.Parts(
                         late,
                         sources,
@@ -78,11 +88,17 @@ final class Node implements AutoCloseable {
                         ProcessMetrics.variables(program)));
         try {
             var store = Store.open(
-                    config.store(version.version(), apiUrl(config, http)),
+                    config.store(version.version(), apiUrl(config, security, http)),
                     new Store.Surroundings(
-                            halt, clock, new SecureRandom(), metrics, UnaryOperator.identity(), late::opening));
+                            halt,
+                            clock,
+                            new SecureRandom(),
+                            metrics,
+                            UnaryOperator.identity(),
+                            late::opening,
+                            security.peers()));
             late.open(store);
-            return new Node(http, store, config, discovering);
+            return new Node(http, store, config, security, discovering);
         } catch (StoreException e) {
             http.close();
             throw new StartException("failed to open store", e);
@@ -102,14 +118,21 @@ final class Node implements AutoCloseable {
         var time = new SignalTime(signals);
         var wayIn = discovering
                 .<WayIn>map(part -> part.wayIn(formation, cluster, time, new SecureRandom()))
-                .orElseGet(
-                        () -> new Forming(formation, config.formation(), Optional.empty(), time, new SecureRandom()));
+                .orElseGet(() -> new Forming(
+                        formation,
+                        config.formation().with(security.client()),
+                        Optional.empty(),
+                        time,
+                        new SecureRandom()));
         store.waitsFor(wayIn::waiting);
         new Clustering(wayIn, formation, signals).run();
         discovering.ifPresent(part -> part.keep(formation, cluster, new SecureRandom()));
-        if (!System.getProperty("rqlite.warm-up", "").equals("false")) http.warmUp();
+        // its clients have neither a password nor a certificate
+        var open =
+                !security.api().authorizer().isEnabled() && security.api().tls().isEmpty();
+        if (open && !System.getProperty("rqlite.warm-up", "").equals("false")) http.warmUp();
         var api = config.addresses().httpForOthers(http.address().getPort());
-        LOG.log(Level.INFO, "node HTTP API available at " + apiUrl(config, http));
+        LOG.log(Level.INFO, "node HTTP API available at " + apiUrl(config, security, http));
         LOG.log(Level.INFO, "connect using the command-line tool via ''rqlite -H {0} -p {1}''", api.host(), api.port());
     }
 
@@ -135,12 +158,13 @@ final class Node implements AutoCloseable {
                         + config.addresses().raftAdvertised());
     }
 
-    private static String apiUrl(ServerConfig config, HttpServer http) {
-        return "http://" + config.addresses().httpForOthers(http.address().getPort());
+    private static String apiUrl(ServerConfig config, Security security, HttpServer http) {
+        return security.api().scheme() + "://"
+                + config.addresses().httpForOthers(http.address().getPort());
     }
 
     /// Makes the data folder, and says what is to be said before anything listens.
-    private static void prepare(ServerConfig config) {
+    private static void prepare(ServerConfig config, Security security) {
         var folder = config.dataFolder();
         // SQLite's driver takes what follows it for settings
         if (folder.toAbsolutePath().toString().indexOf('?') >= 0) {
@@ -160,14 +184,17 @@ final class Node implements AutoCloseable {
                         : "preexisting node state detected in " + folder);
         // a node that was once started there, and has a database of its own since
         DataFolder.ofRqlite(folder).ifPresent(found -> LOG.log(Level.WARNING, text(found)));
-        if (!config.addresses().raftBindsLoopback()) {
-            LOG.log(
-                    Level.WARNING,
-                    "the node-to-node port " + config.addresses().raftBind()
-                            + " is open to other machines and has neither"
-                            + " TLS nor credentials yet: whoever reaches it can read and change all data, so keep it on"
-                            + " a network that you trust");
-        }
+        var loopback = config.addresses().raftBindsLoopback();
+        if (loopback && security.files().isEmpty()) return; // somebody tries it out
+        security.gap()
+                .ifPresent(gap -> LOG.log(
+                        Level.WARNING,
+                        "the node-to-node port %s is open to %s and %s; %s"
+                                .formatted(
+                                        config.addresses().raftBind(),
+                                        loopback ? "all users of this machine" : "other machines",
+                                        gap.fault(),
+                                        gap.cure())));
     }
 
     /// Before anything is changed: what a person can mend is told in one line.
@@ -201,9 +228,9 @@ final class Node implements AutoCloseable {
         return finding.text() + ": " + finding.cure();
     }
 
-    private static HttpServer listen(ServerConfig config, HttpServer.Parts parts) {
+    private static HttpServer listen(ServerConfig config, ApiSecurity security, HttpServer.Parts parts) {
         try {
-            var server = HttpServer.start(config.http(), parts);
+            var server = HttpServer.start(config.http(), parts, security);
             HTTP_LOG.log(Level.INFO, "service listening on " + text(server));
             return server;
         } catch (UncheckedIOException e) {

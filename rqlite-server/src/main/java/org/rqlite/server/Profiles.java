@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import jdk.jfr.Configuration;
 import jdk.jfr.Recording;
+import org.rqlite.security.SecretEvents;
 
 /// The profiles that a command line asks for: where rqlite writes Go's formats, these are recordings of the JDK Flight
 /// Recorder (A20). They run from the start of the node and are written when it ends in order.
@@ -89,6 +90,7 @@ final class Profiles implements AutoCloseable {
             recording.setName(kind.flag);
             recording.setDestination(file); // opens the file
             recording.setDumpOnExit(true); // the process may have to end itself
+            SecretEvents.NAMES.forEach(recording::disable);
             recording.start();
         } catch (IOException | ParseException e) {
             throw new StartException("failed to write the " + kind.title + " profile to " + file, e);

@@ -24,6 +24,7 @@ import org.rqlite.api.Diagnostic;
 import org.rqlite.api.DiagnosticSource;
 import org.rqlite.api.Peer;
 import org.rqlite.api.text.GoDuration;
+import org.rqlite.security.PeerSecurity;
 
 /// What the process tells about itself in `/status`, under rqlite's keys.
 final class StatusSources {
@@ -55,13 +56,18 @@ final class StatusSources {
     static DiagnosticSource cluster(Supplier<Peer> self) {
         return () -> Diagnostic.section(Map.of(
                 "addr", Diagnostic.of(self.get().raftAddress()),
-                "api_addr", Diagnostic.of(self.get().apiUrl().replaceFirst("^http://", "")),
-                "https", Diagnostic.of("false")));
+                "api_addr", Diagnostic.of(self.get().apiUrl().replaceFirst("^https?://", "")),
+                "https", Diagnostic.of(String.valueOf(self.get().apiUrl().startsWith("https:")))));
     }
 
     /// The section `mux`: the port that nodes talk at.
-    static DiagnosticSource mux(String bindAddress) {
-        return () -> Diagnostic.section(Map.of("addr", Diagnostic.of(bindAddress), "tls", Diagnostic.of("disabled")));
+    static DiagnosticSource mux(String bindAddress, PeerSecurity security) {
+        var facts = new TreeMap<String, Diagnostic>();
+        facts.put("addr", Diagnostic.of(bindAddress));
+        facts.put("tls", Diagnostic.of(security.tls().isPresent() ? "enabled" : "disabled"));
+        if (security.tls().isPresent())
+            facts.put("tls_mode", Diagnostic.of(security.mode().word()));
+        return () -> Diagnostic.section(facts);
     }
 
     private Diagnostic build() {

@@ -86,7 +86,7 @@ class LaunchTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"-http-verify-client", "-join-as=bob", "-raft-remove-shutdown"})
+    @ValueSource(strings = {"-compress-snap-transport", "-cdc-config=stdout", "-raft-remove-shutdown"})
     void whatIsNotBuiltStopsTheStartAndLeavesNothing(String flag) {
         var data = temp.resolve("data");
 

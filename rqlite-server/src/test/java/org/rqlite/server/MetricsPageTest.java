@@ -21,6 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.rqlite.server.security.Security;
 import org.rqlite.testkit.Ports;
 
 /// `docs/reference/metrics.md` tells of all that a running node serves, and of nothing else.
@@ -46,7 +47,7 @@ class MetricsPageTest {
         var line = ServerConfigTest.parse(
                 "-http-addr 127.0.0.1:" + http + " -raft-addr 127.0.0.1:" + Ports.free() + " " + folder.resolve("d"));
         var program = new Program(BuildVersion.ofThisBuild(), List.of("rqlited"));
-        node = Node.start(ServerConfig.of(line), Optional.empty(), program, (_, _, _) -> {});
+        node = Node.start(ServerConfig.of(line), Security.none(), Optional.empty(), program, (_, _, _) -> {});
     }
 
     @AfterEach

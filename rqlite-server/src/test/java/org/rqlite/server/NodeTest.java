@@ -29,6 +29,7 @@ import org.rqlite.api.Halt;
 import org.rqlite.server.flags.LaunchCommand;
 import org.rqlite.server.logging.LogConfig;
 import org.rqlite.server.logging.Logging;
+import org.rqlite.server.security.Security;
 import org.rqlite.testkit.Ports;
 
 /// A whole node within this process. Alone: it looks at the log of the process.
@@ -195,8 +196,7 @@ class NodeTest {
                 .close();
 
         assertThat(log.toString(StandardCharsets.UTF_8))
-                .contains(
-                        "[WARN] the node-to-node port 0.0.0.0:" + raft + " is open to other machines and has neither");
+                .contains("[WARN] the node-to-node port 0.0.0.0:" + raft + " is open to other machines and has no TLS");
     }
 
     @Test
@@ -264,7 +264,7 @@ class NodeTest {
         var line = ServerConfigTest.parse(
                 "-http-addr 127.0.0.1:" + http + " -raft-addr 127.0.0.1:" + raft + " " + flags + data);
         var program = new Program(BuildVersion.ofThisBuild(), LaunchCommand.words(List.of(flags.split(" "))));
-        return Node.start(ServerConfig.of(line), Optional.empty(), program, NO_HALT);
+        return Node.start(ServerConfig.of(line), Security.none(), Optional.empty(), program, NO_HALT);
     }
 
     private void awaitLog(String text) {

@@ -63,7 +63,7 @@ final class LostDatabase {
                         + String.join(",", addresses) + ": " + lost.message());
         around.opening().accept(lost.message() + ": fetching the one of another member");
         var failures = new TreeMap<String, String>();
-        try (var client = PeerClient.open(self::greeting, PeerLimits.DEFAULT, around.route())) {
+        try (var client = PeerClient.open(self::greeting, PeerLimits.DEFAULT, around.route(), around.security())) {
             var pull = new SnapshotPull(client, _ -> Optional.empty(), self::cluster, folder);
             var end = System.nanoTime() + PATIENCE.toNanos();
             do {

@@ -1,11 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.store;
 
+import java.io.IOException;
+import java.net.ProtocolException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import org.rqlite.engine.log.EntryCodec;
 import org.rqlite.engine.log.ReplicatedRecord.Member;
+import org.rqlite.security.PeerSecurity;
 import org.rqlite.store.peer.Greeting;
 import org.rqlite.store.peer.PeerClient;
 import org.rqlite.store.peer.PeerException;
@@ -23,14 +27,16 @@ public record NodeCard(String nodeId, UUID incarnation, Optional<UUID> clusterId
     ///
     /// @param address `host:port`
     /// @param timeout longest wait; positive
-    /// @return empty if nobody answers, or not as a node of this release does
-    public static Optional<NodeCard> ask(String address, Duration timeout) {
-        try (var client = PeerClient.open(NodeCard::stranger, PeerLimits.DEFAULT)) {
+    /// @param security how to get in
+    /// @throws ProtocolException if what is there is no node, or the handshake of TLS fails; it says why
+    /// @throws IOException if nobody answers, or a node of another release
+    public static NodeCard ask(String address, Duration timeout, PeerSecurity security) throws IOException {
+        try (var client = PeerClient.open(NodeCard::stranger, PeerLimits.DEFAULT, UnaryOperator.identity(), security)) {
             var from = client.ask(address, new Question.Meta(), timeout).from();
             var member = from.member();
-            return Optional.of(new NodeCard(member.id(), member.incarnation(), from.cluster(), member.apiUrl()));
-        } catch (PeerException _) { // then there is none
-            return Optional.empty();
+            return new NodeCard(member.id(), member.incarnation(), from.cluster(), member.apiUrl());
+        } catch (PeerException e) {
+            throw e.kind() == PeerException.Kind.NOT_A_NODE ? new ProtocolException(e.getMessage()) : e;
         }
     }
 

@@ -100,6 +100,28 @@ final class PeerRequestHandler implements PeerHandler {
     }
 
     @Override
+    public boolean isMember(Greeting node) {
+        var now = open;
+        var id = node.member().id();
+        return now != null
+                && now.raft().members().contains(id)
+                && now.raft()
+                        .applied()
+                        .record()
+                        .flatMap(record -> record.member(id))
+                        .filter(member ->
+                                member.incarnation().equals(node.member().incarnation()))
+                        .isPresent();
+    }
+
+    @Override
+    public boolean isVoter(Greeting node) {
+        var now = open;
+        return now != null
+                && now.raft().members().voters().contains(node.member().id());
+    }
+
+    @Override
     public Answer answer(Greeting from, Question question) {
         counters.asked(question);
         var now = open;

@@ -88,14 +88,15 @@ record RunningParts(
         var record = new AtomicReference<Supplier<Optional<ReplicatedRecord>>>(() -> logged.over(parts.recovered()));
         var book = new AddressBook(self::cluster, () -> record.get().get());
         var handler = new PeerRequestHandler(self, config.identity().version(), new PeerCounters(around.metrics()));
-        var client = PeerClient.open(self::greeting, PeerLimits.DEFAULT, around.route());
-        var service = PeerService.of(handler, PeerLimits.DEFAULT);
+        var client = PeerClient.open(self::greeting, PeerLimits.DEFAULT, around.route(), around.security());
+        var service = PeerService.of(handler, PeerLimits.DEFAULT, around.security());
         var random = new SplittableRandom(around.random().nextLong());
         try {
             var peers = new RaftNode.Peers(
                     service::install,
                     id -> book.addressOf(id).map(around.route()),
-                    new SnapshotPull(client, book::addressOf, self::cluster, parts.folder()));
+                    new SnapshotPull(client, book::addressOf, self::cluster, parts.folder()),
+                    around.security().dialing());
             var counters = new DatabaseCounters(around.metrics());
             if (parts.recovered().at().index() >= 0) counters.keptFile();
             var serving = new AtomicReference<BooleanSupplier>(() -> false);

@@ -22,6 +22,7 @@ import org.rqlite.api.Services;
 import org.rqlite.api.metrics.Metrics;
 import org.rqlite.engine.log.ReplicatedRecord;
 import org.rqlite.engine.sqlite.BrokenDatabaseException;
+import org.rqlite.security.PeerSecurity;
 import org.rqlite.store.disk.DataFolderException;
 import org.rqlite.store.raft.RaftNode;
 
@@ -61,7 +62,10 @@ public final class Store implements DiagnosticSource, AutoCloseable {
     /// @return the open store
     /// @throws StoreException if the node must not or cannot start on this folder; the message says what to do
     public static Store open(StoreConfig config, Halt halt, InstantSource clock, RandomGenerator random) {
-        return open(config, new Surroundings(halt, clock, random, new Metrics(), UnaryOperator.identity(), _ -> {}));
+        return open(
+                config,
+                new Surroundings(
+                        halt, clock, random, new Metrics(), UnaryOperator.identity(), _ -> {}, PeerSecurity.none()));
     }
 
     /// What a store meets outside of its folder.
@@ -72,13 +76,15 @@ public final class Store implements DiagnosticSource, AutoCloseable {
     /// @param metrics of the node; the store adds its own, so they serve one store
     /// @param route the address to dial for an address of another node: a proxy's, in tests
     /// @param opening told what the opening waits for, if it takes long
+    /// @param security of the node-to-node port
     public record Surroundings(
             Halt halt,
             InstantSource clock,
             RandomGenerator random,
             Metrics metrics,
             UnaryOperator<String> route,
-            Consumer<String> opening) {}
+            Consumer<String> opening,
+            PeerSecurity security) {}
 
     /// The same for a store whose work is counted.
     ///

@@ -25,6 +25,7 @@ import org.rqlite.api.ReadPolicy;
 import org.rqlite.api.Request;
 import org.rqlite.api.Statement;
 import org.rqlite.api.metrics.Metrics;
+import org.rqlite.security.PeerSecurity;
 import org.rqlite.testkit.Ports;
 
 /// One node of a [StoreCluster]: a store that is started, killed, moved and wiped, and the loop that brings it into
@@ -91,7 +92,8 @@ final class ClusterNode implements AutoCloseable {
                         new SplittableRandom(ThreadLocalRandom.current().nextLong()),
                         metrics,
                         route,
-                        openings::add));
+                        openings::add,
+                        PeerSecurity.none()));
         return this;
     }
 

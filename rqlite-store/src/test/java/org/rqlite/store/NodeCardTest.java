@@ -2,6 +2,7 @@
 package org.rqlite.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -9,6 +10,7 @@ import java.time.Duration;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rqlite.security.PeerSecurity;
 import org.rqlite.testkit.Ports;
 
 /// Who is behind a node-to-node port.
@@ -19,16 +21,16 @@ class NodeCardTest {
     Path folder;
 
     @Test
-    void aNodeTellsWhoItIsAndForgetsWhoAsked() {
+    void aNodeTellsWhoItIsAndForgetsWhoAsked() throws IOException {
         try (var cluster = StoreCluster.formed(folder, 1)) {
             var node = cluster.node(1);
 
-            var card = NodeCard.ask(node.address(), WAIT).orElseThrow();
+            var card = NodeCard.ask(node.address(), WAIT, PeerSecurity.none());
 
             assertThat(card.nodeId()).isEqualTo("n1");
             assertThat(card.clusterId()).isEqualTo(node.cluster()).isPresent();
             assertThat(card.incarnation()).isNotEqualTo(new UUID(0, 0));
-            assertThat(NodeCard.ask(node.address(), WAIT)).contains(card);
+            assertThat(NodeCard.ask(node.address(), WAIT, PeerSecurity.none())).isEqualTo(card);
             assertThat(StoreCluster.memberIds(node)).containsExactly("n1");
         }
     }
@@ -36,8 +38,10 @@ class NodeCardTest {
     @Test
     void nobodyAndAStrangerTellNothing() throws IOException {
         try (var stranger = new NotANode()) {
-            assertThat(NodeCard.ask(stranger.address(), WAIT)).isEmpty();
+            assertThatThrownBy(() -> NodeCard.ask(stranger.address(), WAIT, PeerSecurity.none()))
+                    .isInstanceOf(IOException.class);
         }
-        assertThat(NodeCard.ask("127.0.0.1:" + Ports.free(), WAIT)).isEmpty();
+        assertThatThrownBy(() -> NodeCard.ask("127.0.0.1:" + Ports.free(), WAIT, PeerSecurity.none()))
+                .isInstanceOf(IOException.class);
     }
 }

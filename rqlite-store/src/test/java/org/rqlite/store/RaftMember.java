@@ -90,7 +90,8 @@ final class RaftMember {
             var state = recovered.record().map(record -> record.connection()).orElse(ConnectionState.founding(false));
             var engine = SqliteEngine.open(EngineConfig.of(databaseFolder.databaseFile()), state);
             var database = new StubbornDatabase(new SqliteDatabase(engine, databaseFolder));
-            var peers = new RaftNode.Peers(NodeService.NONE, peer -> cluster.address(id, peer), this::fetch);
+            var peers = new RaftNode.Peers(
+                    NodeService.NONE, peer -> cluster.address(id, peer), this::fetch, Optional.empty());
             var counters = new RaftCounters(new Metrics());
             var node = RaftNode.start(
                     new RaftNode.Parts(

@@ -32,6 +32,7 @@ import org.rqlite.api.Readiness;
 import org.rqlite.api.Request;
 import org.rqlite.api.Statement;
 import org.rqlite.api.metrics.Metrics;
+import org.rqlite.security.PeerSecurity;
 import org.rqlite.testkit.Ports;
 
 /// A store on a temporary folder and a free port, with short ways to ask it.
@@ -72,7 +73,8 @@ public final class TestNode implements AutoCloseable {
                         new SplittableRandom(),
                         metrics,
                         UnaryOperator.identity(),
-                        _ -> {}));
+                        _ -> {},
+                        PeerSecurity.none()));
         if (store.formation().stage() instanceof Formation.Stage.Outside)
             store.formation().foundAlone();
         eventually(() -> store.services().cluster().readiness(true, LONG) instanceof Readiness.Ready);

@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.http.guard;
 
-import io.helidon.common.buffers.DataReader;
 import io.helidon.webserver.CloseConnectionException;
 import io.helidon.webserver.ConnectionContext;
 import java.io.IOException;
 import java.net.StandardSocketOptions;
 import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.OptionalLong;
+import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 
 /// One accepted connection that speaks HTTP/1.1, or has not yet said what it speaks.
@@ -27,6 +28,7 @@ public final class ClientConnection implements Client, Watched {
     private long came; // the same, the connection's own thread only
     private volatile @Nullable ClientWatch watch; // while a read runs
     private @Nullable ConnectionContext context; // the connection's own thread only
+    private @Nullable SSLSocket tls; // likewise
     private Framing framing = new Framing.None(); // likewise
     private boolean old; // likewise: whether the request is one of HTTP/1.0
 
@@ -47,6 +49,35 @@ public final class ClientConnection implements Client, Watched {
         this.deadlines = deadlines;
         this.countdown = new Countdown(deadlines);
         countdown.until(deadlines.head());
+    }
+
+    void secured(SSLSocket socket) {
+        tls = socket;
+    }
+
+    /// Answers a client that speaks with TLS where there is none, or the other way round, as Go's servers do.
+    ///
+    /// @return for the caller to throw
+    CloseConnectionException refuse(String text) {
+        try {
+            channel.write(StandardCharsets.US_ASCII.encode("HTTP/1.0 400 Bad Request\r\n\r\n" + text + "\n"));
+            drain();
+            return new CloseConnectionException(text);
+        } catch (IOException e) {
+            return new CloseConnectionException(text, e);
+        }
+    }
+
+    /// Ends the connection so that the client can still read what it was told.
+    void drain() {
+        countdown.until(LINGER);
+        try {
+            if (tls != null) tls.shutdownOutput();
+            channel.shutdownOutput();
+            channel.socket().getInputStream().skipNBytes(LINGER_BYTES_MAX);
+        } catch (IOException _) { // the client is gone, which is what we wait for
+        }
+        cut();
     }
 
     void headBegins(GuardedContext guarded) {
@@ -125,7 +156,7 @@ public final class ClientConnection implements Client, Watched {
 
     @Override
     public void readBegins() {
-        watch = new ClientWatch(channel);
+        watch = new ClientWatch(tls == null ? channel.socket() : tls);
     }
 
     @Override
@@ -169,21 +200,8 @@ public final class ClientConnection implements Client, Watched {
 
     @Override
     public boolean end() {
-        countdown.until(LINGER);
-        try {
-            if (old) linger(-1);
-            channel.shutdownOutput();
-            var reader = context().dataReader();
-            for (var left = LINGER_BYTES_MAX; left > 0; ) {
-                reader.ensureAvailable();
-                var step = Math.min(left, reader.available());
-                reader.skip(step);
-                left -= step;
-            }
-        } catch (IOException | CloseConnectionException | DataReader.InsufficientDataAvailableException _) {
-            // the client is gone, which is what we wait for
-        }
-        cut();
+        if (old && channel.isOpen()) linger(-1);
+        drain();
         return true;
     }
 

@@ -2,8 +2,7 @@
 package org.rqlite.http.guard;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.SocketChannel;
+import java.net.Socket;
 import java.time.Duration;
 
 /// Whether the client of a long read is still there: if it has hung up, the thread that serves it is
@@ -17,7 +16,7 @@ import java.time.Duration;
 public final class ClientWatch {
     private static final Duration PATIENCE = Duration.ofSeconds(1);
 
-    private final SocketChannel channel;
+    private final Socket socket;
     private final Thread served = Thread.currentThread();
     private final long sinceNanos = System.nanoTime();
     private State state = State.UNWATCHED; // guarded by this
@@ -33,8 +32,8 @@ public final class ClientWatch {
         GONE
     }
 
-    ClientWatch(SocketChannel channel) {
-        this.channel = channel;
+    ClientWatch(Socket socket) {
+        this.socket = socket;
     }
 
     boolean isDue(long nowNanos) {
@@ -49,7 +48,7 @@ public final class ClientWatch {
 
     private void watch() {
         try {
-            if (channel.read(ByteBuffer.allocate(1)) < 0) hungUp();
+            if (socket.getInputStream().read() < 0) hungUp();
         } catch (IOException _) { // reset by the client, or closed by us
             hungUp();
         }

@@ -11,7 +11,17 @@ public final class FileLimit {
     private static final int CONNECTIONS_MIN = 16;
     private static final long HEAP_PER_CONNECTION = 64 * 1024; // two buffers and the largest head
 
+    private static final long HEAP_PER_TLS = 96 * 1024; // besides: three records, and a message of the handshake
+
     private FileLimit() {}
+
+    /// How many connections with TLS the heap can hold.
+    ///
+    /// @return may be more than [#connections()]
+    public static int tlsConnections() {
+        var byHeap = Runtime.getRuntime().maxMemory() / 2 / (HEAP_PER_CONNECTION + HEAP_PER_TLS);
+        return Math.clamp(byHeap, CONNECTIONS_MIN, CONNECTIONS_MAX);
+    }
 
     /// A safe number of connections for this process.
     ///

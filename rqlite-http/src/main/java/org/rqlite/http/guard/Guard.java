@@ -6,6 +6,7 @@ import io.helidon.http.Headers;
 import io.helidon.http.HttpPrologue;
 import io.helidon.http.Status;
 import io.helidon.http.WritableHeaders;
+import io.helidon.webserver.CloseConnectionException;
 import io.helidon.webserver.ConnectionContext;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http1.Http1ConnectionListener;
@@ -104,6 +105,13 @@ public final class Guard implements Http1ConnectionListener, AutoCloseable {
         var connection = speaking.computeIfAbsent(Thread.currentThread(), _ -> firstSeen(context));
         if (!(context instanceof GuardedContext guarded)) throw new IllegalStateException("not a guarded connection");
         connection.headBegins(guarded);
+    }
+
+    /// A connection before its first request.
+    ClientConnection silent(ConnectionContext context) {
+        return Optional.ofNullable(context.remotePeer().address())
+                .map(silent::get)
+                .orElseThrow(() -> new CloseConnectionException("cut before it was served"));
     }
 
     /// The connection turned out to speak HTTP/2.

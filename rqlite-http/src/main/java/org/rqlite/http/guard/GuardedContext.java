@@ -17,27 +17,28 @@ import java.util.concurrent.ExecutorService;
 /// @param helidon the rest of the view
 /// @param heads of the requests, if it speaks HTTP/1
 /// @param dataReader what Helidon reads
+/// @param dataWriter where it writes
 /// @param executor runs the exchanges of HTTP/2
 record GuardedContext(
-        ConnectionContext helidon, Optional<RequestHeads> heads, DataReader dataReader, ExecutorService executor)
+        ConnectionContext helidon,
+        Optional<RequestHeads> heads,
+        DataReader dataReader,
+        DataWriter dataWriter,
+        ExecutorService executor)
         implements ConnectionContext {
     static GuardedContext ofHttp1(ConnectionContext helidon) {
         var heads = new RequestHeads(helidon.dataReader());
-        return new GuardedContext(helidon, Optional.of(heads), DataReader.create(heads), helidon.executor());
+        return new GuardedContext(
+                helidon, Optional.of(heads), DataReader.create(heads), helidon.dataWriter(), helidon.executor());
     }
 
     static GuardedContext ofHttp2(ConnectionContext helidon, ExecutorService executor) {
-        return new GuardedContext(helidon, Optional.empty(), helidon.dataReader(), executor);
+        return new GuardedContext(helidon, Optional.empty(), helidon.dataReader(), helidon.dataWriter(), executor);
     }
 
     @Override
     public ListenerContext listenerContext() {
         return helidon.listenerContext();
-    }
-
-    @Override
-    public DataWriter dataWriter() {
-        return helidon.dataWriter();
     }
 
     @Override

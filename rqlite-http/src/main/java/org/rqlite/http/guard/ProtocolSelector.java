@@ -5,8 +5,10 @@ import io.helidon.common.buffers.BufferData;
 import io.helidon.webserver.ConnectionContext;
 import io.helidon.webserver.spi.ServerConnection;
 import io.helidon.webserver.spi.ServerConnectionSelector;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.rqlite.security.Tls;
 
 /// Takes every connection, whatever it speaks.
 ///
@@ -15,10 +17,15 @@ import java.util.function.Supplier;
 ///
 /// @param guard of all connections
 /// @param memory the heap for what clients send
+/// @param tls around all of it
 /// @param http1 serves HTTP/1.1, and what is neither
 /// @param http2 serves HTTP/2; made for the first who speaks it
 public record ProtocolSelector(
-        Guard guard, MemoryBudget memory, ServerConnectionSelector http1, Supplier<ServerConnectionSelector> http2)
+        Guard guard,
+        MemoryBudget memory,
+        Optional<Tls> tls,
+        ServerConnectionSelector http1,
+        Supplier<ServerConnectionSelector> http2)
         implements ServerConnectionSelector {
     @Override
     public int bytesToIdentifyConnection() {

@@ -10,6 +10,7 @@ import io.helidon.webserver.spi.ServerConnection;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
+import org.rqlite.security.Tls;
 
 /// A connection until its first bytes say what it speaks, and from then on that connection.
 ///
@@ -18,14 +19,14 @@ import java.util.Optional;
 final class UndecidedConnection implements ServerConnection, InterruptableTask<Void> {
     private static final byte[] PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.ISO_8859_1);
 
-    private final ConnectionContext context;
+    private final ConnectionContext accepted;
     private final ProtocolSelector protocols;
     private volatile Optional<ServerConnection> decided = Optional.empty();
     private volatile Optional<Thread> thread = Optional.empty();
     private volatile boolean closed;
 
-    UndecidedConnection(ConnectionContext context, ProtocolSelector protocols) {
-        this.context = context;
+    UndecidedConnection(ConnectionContext accepted, ProtocolSelector protocols) {
+        this.accepted = accepted;
         this.protocols = protocols;
     }
 
@@ -33,14 +34,22 @@ final class UndecidedConnection implements ServerConnection, InterruptableTask<V
     public void handle(Limit limit) throws InterruptedException {
         thread = Optional.of(Thread.currentThread());
         if (closed) return;
+        var client = protocols.guard().silent(accepted);
+        var context = protocols
+                .tls()
+                .map(tls -> TlsHandshake.accept(tls, accepted, client))
+                .orElse(accepted);
         if (beginsWithPreface(context.dataReader())) {
-            shared(limit);
+            shared(context, limit);
+        } else if (protocols.tls().isEmpty() && context.dataReader().lookup() == Tls.HANDSHAKE) {
+            // no end of a line would come, and both sides would wait
+            throw client.refuse("Client sent an HTTPS request to an HTTP server.");
         } else {
             serve(protocols.http1().connection(GuardedContext.ofHttp1(context)), limit);
         }
     }
 
-    private void shared(Limit limit) throws InterruptedException {
+    private void shared(ConnectionContext context, Limit limit) throws InterruptedException {
         var guard = protocols.guard();
         var connection = guard.shares(context);
         try {

@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.rqlite.api.Database;
 import org.rqlite.api.DatabaseException;
 import org.rqlite.api.ReadPolicy;
+import org.rqlite.api.RefusedException;
 import org.rqlite.api.Request;
 import org.rqlite.api.TransactionFailedException;
 
@@ -55,7 +56,7 @@ final class Delivery {
         try {
             settle(batch, outcome(batch));
         } catch (DatabaseException e) { // refused, nothing was written
-            if (batch.size() == 1) {
+            if (batch.size() == 1 || (e instanceof RefusedException refusal && refusal.isUnauthorized())) {
                 settle(batch, new Outcome.Dropped(message(e)));
                 return;
             }

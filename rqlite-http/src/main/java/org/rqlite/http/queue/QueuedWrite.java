@@ -7,6 +7,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.rqlite.api.Statement;
+import org.rqlite.security.Caller;
 
 /// One request in the queue, from its place in line to its outcome.
 public final class QueuedWrite {
@@ -48,8 +49,12 @@ public final class QueuedWrite {
         return work.bytes();
     }
 
-    boolean alone() {
-        return work.alone();
+    Caller caller() {
+        return work.caller();
+    }
+
+    boolean sharesBatchWith(QueuedWrite other) {
+        return !work.alone() && !other.work.alone() && caller().equals(other.caller());
     }
 
     long sinceNanos() {

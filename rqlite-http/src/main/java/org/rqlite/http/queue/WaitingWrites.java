@@ -107,7 +107,7 @@ final class WaitingWrites {
         var bytes = 0L;
         for (var next = waiting.peek(); next != null; next = waiting.peek()) {
             var fits = batch.size() < bounds.batchMax() && bytes + next.bytes() <= BATCH_BYTES;
-            if (!batch.isEmpty() && (!fits || next.alone() || batch.getFirst().alone())) break;
+            if (!batch.isEmpty() && (!fits || !next.sharesBatchWith(batch.getFirst()))) break;
             batch.add(waiting.remove());
             bytes += next.bytes();
         }

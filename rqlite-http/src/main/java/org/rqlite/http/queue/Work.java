@@ -6,13 +6,15 @@ import java.util.List;
 import org.rqlite.api.Parameter;
 import org.rqlite.api.Statement;
 import org.rqlite.api.Value;
+import org.rqlite.security.Caller;
 
 /// The statements of one request that is to be queued.
 ///
 /// @param statements none empty; none at all for a request that only marks a place in the queue
 /// @param bytes of memory that they take, by estimate
 /// @param alone whether they may not share a batch: a transaction left open would undo what follows (H11)
-public record Work(List<Statement> statements, long bytes, boolean alone) {
+/// @param caller in whose name they go to the leader; a batch has one
+public record Work(List<Statement> statements, long bytes, boolean alone, Caller caller) {
     private static final long STATEMENT_BYTES = 96; // the objects of one, besides its text
     private static final long PARAMETER_BYTES = 80;
 
@@ -24,8 +26,9 @@ public record Work(List<Statement> statements, long bytes, boolean alone) {
     /// The work of a request.
     ///
     /// @param request its statements, in order
+    /// @param caller in whose name
     /// @return without those that are empty
-    public static Work of(List<Statement> request) {
+    public static Work of(List<Statement> request, Caller caller) {
         var statements = new ArrayList<Statement>(request.size());
         var bytes = 0L;
         var alone = false;
@@ -37,7 +40,7 @@ public record Work(List<Statement> statements, long bytes, boolean alone) {
             for (var parameter : statement.parameters()) bytes += bytes(parameter);
             alone |= opens(sql);
         }
-        return new Work(statements, bytes, alone);
+        return new Work(statements, bytes, alone, caller);
     }
 
     private static long bytes(Parameter parameter) {

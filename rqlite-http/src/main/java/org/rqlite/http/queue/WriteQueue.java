@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import org.rqlite.api.Database;
 import org.rqlite.api.OverloadedException;
 import org.rqlite.api.metrics.Metrics;
+import org.rqlite.security.Caller;
 
 /// Writes that clients hand over without waiting for them: lined up in memory, gathered into batches, written in order
 /// by one thread. What is queued is lost if the process is killed.
@@ -81,7 +82,7 @@ public final class WriteQueue implements AutoCloseable {
     private void write(List<QueuedWrite> batch) {
         counters.batched(batch, System.nanoTime());
         try {
-            delivery.deliver(batch);
+            ScopedValue.where(Caller.CURRENT, batch.getFirst().caller()).run(() -> delivery.deliver(batch));
         } catch (RuntimeException e) { // a defect must not stop the queue; nobody knows what was written
             LOG.log(Level.ERROR, "a batch of queued writes failed", e);
             var unsettled = batch.stream().filter(write -> !write.isOver()).toList();

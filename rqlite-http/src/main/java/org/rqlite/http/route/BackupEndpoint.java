@@ -81,6 +81,7 @@ final class BackupEndpoint {
             exchange.complete(stream, bytes);
             answered = true;
         } catch (DatabaseException e) {
+            Access.checkLeader(e, "backup");
             if (e instanceof LeaderNotFoundException) counters.leaderNotFound();
             if (!stream.isStarted()) throw new RequestFault(status(e), String.valueOf(e.getMessage()));
             throw exchange.abandon(stream); // too late to be told: it must not look whole

@@ -6,6 +6,7 @@ import io.helidon.http.HeaderNames;
 import io.helidon.http.HeaderValues;
 import java.util.ArrayList;
 import java.util.List;
+import org.rqlite.security.Authorizer;
 
 /// The headers of every answer, whatever it is.
 public final class CommonHeaders {
@@ -24,11 +25,17 @@ public final class CommonHeaders {
     ///
     /// @param version of this build
     /// @param allowOrigin whose pages may read the answers; empty to say nothing of it
-    public CommonHeaders(String version, String allowOrigin) {
+    /// @param authorizer with users, clients are asked for their passwords
+    public CommonHeaders(String version, String allowOrigin, Authorizer authorizer) {
         var headers = new ArrayList<Header>();
         headers.add(HeaderValues.createCached(HeaderNames.create("X-Rqlite-Version"), version));
         headers.add(HeaderValues.createCached(HeaderNames.ACCESS_CONTROL_ALLOW_METHODS, "OPTIONS, GET, POST"));
-        headers.add(HeaderValues.createCached(HeaderNames.ACCESS_CONTROL_ALLOW_HEADERS, "Content-Type"));
+        var allowed = authorizer.isEnabled() ? "Content-Type, Authorization" : "Content-Type";
+        headers.add(HeaderValues.createCached(HeaderNames.ACCESS_CONTROL_ALLOW_HEADERS, allowed));
+        if (authorizer.isEnabled()) {
+            headers.add(HeaderValues.createCached(HeaderNames.ACCESS_CONTROL_ALLOW_CREDENTIALS, "true"));
+            headers.add(HeaderValues.createCached(HeaderNames.WWW_AUTHENTICATE, "Basic realm=\"rqlite\""));
+        }
         if (!allowOrigin.isEmpty()) {
             headers.add(HeaderValues.createCached(HeaderNames.ACCESS_CONTROL_ALLOW_ORIGIN, allowOrigin));
         }

@@ -136,6 +136,13 @@ final class DataEndpoint {
         } catch (DatabaseException e) {
             exchange.withoutHeader(servedBy.self());
             if (e instanceof LeaderNotFoundException) counters.leaderNotFound();
+            Access.checkLeader(
+                    e,
+                    switch (request.kind()) {
+                        case EXECUTE -> "Execute";
+                        case QUERY -> "query";
+                        case REQUEST -> "Request";
+                    });
             var refusal = refusal(e);
             if (refusal.isPresent()) throw refusal.get();
             results.end(message(e), System.nanoTime() - start);

@@ -9,6 +9,8 @@ import io.helidon.webserver.CloseConnectionException;
 import io.helidon.webserver.http.RoutingRequest;
 import io.helidon.webserver.http.RoutingResponse;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.function.Consumer;
@@ -25,6 +27,7 @@ import org.rqlite.http.json.ByteWriter;
 import org.rqlite.http.json.JsonWriter;
 import org.rqlite.http.params.QueryParameters;
 import org.rqlite.http.params.RequestFault;
+import org.rqlite.security.Credentials;
 
 /// One request and its answer. The request's thread only.
 final class Exchange {
@@ -99,6 +102,18 @@ final class Exchange {
 
     QueryParameters parameters() {
         return parameters;
+    }
+
+    Credentials credentials() {
+        return request.headers()
+                .first(HeaderNames.AUTHORIZATION)
+                .map(Credentials::of)
+                .orElse(Credentials.ANONYMOUS);
+    }
+
+    InetAddress clientAddress() {
+        if (request.remotePeer().address() instanceof InetSocketAddress socket) return socket.getAddress();
+        throw new CloseConnectionException("the client went away before its request was judged");
     }
 
     String contentType() {

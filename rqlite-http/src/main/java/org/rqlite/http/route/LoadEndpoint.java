@@ -69,6 +69,7 @@ final class LoadEndpoint {
             try {
                 return services.get().loads().load(request, results);
             } catch (RefusedException e) {
+                Access.checkLeader(e, "load");
                 if (message(e).equals(OF_RQLITE)) throw e; // it is 200 there
                 throw new RequestFault(message(e));
             }
@@ -119,6 +120,7 @@ final class LoadEndpoint {
         try {
             served = services.get().loads().load(source, exchange.parameters().timeout());
         } catch (DatabaseException e) {
+            Access.checkLeader(e, "load");
             throw loadFault(e);
         }
         var elapsed = System.nanoTime() - begun;

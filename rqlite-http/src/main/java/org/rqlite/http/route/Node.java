@@ -11,6 +11,7 @@ import org.rqlite.api.Halt;
 import org.rqlite.api.Services;
 import org.rqlite.api.metrics.Metrics;
 import org.rqlite.http.queue.WriteQueue;
+import org.rqlite.security.ApiSecurity;
 
 /// What the endpoints speak for.
 ///
@@ -21,6 +22,7 @@ import org.rqlite.http.queue.WriteQueue;
 /// @param halt ends the process when it is out of memory
 /// @param metrics what is counted
 /// @param variables what `/debug/vars` shows besides, by name
+/// @param security who is let in
 public record Node(
         Database database,
         Supplier<Services> services,
@@ -28,7 +30,8 @@ public record Node(
         SortedMap<String, DiagnosticSource> status,
         Halt halt,
         Metrics metrics,
-        SortedMap<String, DiagnosticSource> variables) {
+        SortedMap<String, DiagnosticSource> variables,
+        ApiSecurity security) {
     /// Copies `status` and `variables`.
     public Node {
         status = Collections.unmodifiableSortedMap(new TreeMap<>(status));

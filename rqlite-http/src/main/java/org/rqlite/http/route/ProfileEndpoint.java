@@ -19,6 +19,7 @@ import jdk.jfr.Configuration;
 import jdk.jfr.Recording;
 import org.rqlite.http.json.ByteWriter;
 import org.rqlite.http.params.RequestFault;
+import org.rqlite.security.SecretEvents;
 
 /// `/debug/pprof`: what a JVM has where a Go program has its profiles. One at a time.
 final class ProfileEndpoint {
@@ -113,6 +114,7 @@ final class ProfileEndpoint {
 
     private static void recording(Exchange exchange, Duration time) {
         try (var recording = new Recording(Configuration.getConfiguration("profile"))) {
+            SecretEvents.NAMES.forEach(recording::disable);
             recording.start();
             exchange.watched(() -> await(time));
             recording.stop();

@@ -3,6 +3,7 @@ package org.rqlite.http.route;
 
 import java.util.List;
 import java.util.function.Supplier;
+import org.rqlite.api.NotOpenException;
 import org.rqlite.api.OverloadedException;
 import org.rqlite.api.Services;
 import org.rqlite.api.Statement;
@@ -13,6 +14,8 @@ import org.rqlite.http.queue.Outcome;
 import org.rqlite.http.queue.QueuedWrite;
 import org.rqlite.http.queue.Work;
 import org.rqlite.http.queue.WriteQueue;
+import org.rqlite.security.Authorizer;
+import org.rqlite.security.Caller;
 
 /// `/db/execute` with `queue`: the write is answered once it is queued, or with `wait` once it is done.
 final class QueueEndpoint {
@@ -21,9 +24,11 @@ final class QueueEndpoint {
 
     private final WriteQueue queue;
     private final Supplier<Services> services;
+    private final Authorizer authorizer;
     private final HttpCounters counters;
 
-    QueueEndpoint(WriteQueue queue, Supplier<Services> services, HttpCounters counters) {
+    QueueEndpoint(WriteQueue queue, Supplier<Services> services, Authorizer authorizer, HttpCounters counters) {
+        this.authorizer = authorizer;
         this.queue = queue;
         this.services = services;
         this.counters = counters;
@@ -38,7 +43,7 @@ final class QueueEndpoint {
             throw new RequestFault(503, "leader not found");
         }
         var waits = parameters.has("wait");
-        var work = Work.of(statements(exchange, waits));
+        var work = Work.of(statements(exchange, waits), caller(exchange));
         var deadline = start + parameters.timeout().toNanos();
         try {
             var write = put(exchange, work, deadline);
@@ -47,6 +52,24 @@ final class QueueEndpoint {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new RequestFault(503, "this node is stopping");
+        }
+    }
+
+    /// The leader takes the word of a voter, which might lead as well. So its clients share batches, and a password
+    /// that
+    /// changes meanwhile loses no write. Other nodes show the credentials of each client.
+    private Caller caller(Exchange exchange) {
+        return authorizer.isEnabled() && votes() ? Caller.Checked.ON_ARRIVAL : exchange.credentials();
+    }
+
+    private boolean votes() {
+        var cluster = services.get().cluster();
+        var self = cluster.self().id();
+        try {
+            return cluster.members().stream()
+                    .anyMatch(member -> member.voter() && member.id().equals(self));
+        } catch (NotOpenException _) { // nobody knows yet
+            return false;
         }
     }
 

@@ -17,7 +17,7 @@ import org.rqlite.http.params.RequestFault;
 final class Redirects {
     private static final String PARAMETER = "redirect";
     // means nothing without a zone, which only the client knows: such requests are passed on
-    private static final String LINK_LOCAL = "http://[fe80:";
+    private static final String LINK_LOCAL = "://[fe80:";
 
     private final Supplier<Services> services;
     private final HttpCounters counters;
@@ -48,7 +48,7 @@ final class Redirects {
             counters.leaderNotFound();
             throw RequestFault.ofServer("leader not found");
         }
-        if (api.startsWith(LINK_LOCAL)) return false;
+        if (api.contains(LINK_LOCAL)) return false;
         exchange.header(location(api, exchange.target()));
         exchange.empty(Status.MOVED_PERMANENTLY_301);
         return true;

@@ -51,6 +51,7 @@ final class RemoveEndpoint {
             services.get().cluster().remove(id.get(), exchange.parameters().timeout());
             exchange.header(servedBy.of(other));
         } catch (DatabaseException e) {
+            Access.checkLeader(e, "remove node");
             throw new RequestFault(status(e), String.valueOf(e.getMessage()));
         }
         exchange.empty(Status.OK_200);

@@ -7,13 +7,15 @@ import io.helidon.http.HeaderValues;
 import io.helidon.http.Status;
 import org.rqlite.http.guard.Framing;
 import org.rqlite.http.params.RequestFault;
+import org.rqlite.security.Caller;
 
-/// Finds the endpoint of a request, in rqlite's order: preflight, query string, path, method.
+/// Finds the endpoint of a request, in rqlite's order: preflight, query string, path, permission, method.
 final class Routes {
     private static final Header CONSOLE = HeaderValues.createCached(HeaderNames.LOCATION, ConsoleEndpoint.ROOT);
 
     private static final String QUEUED = "queue";
 
+    private final Access access;
     private final DataEndpoint data;
     private final QueueEndpoint queue;
     private final BackupEndpoint backup;
@@ -34,8 +36,10 @@ final class Routes {
     Routes(Node node, Front.Addresses addresses, HttpCounters counters) {
         var redirects = new Redirects(node.services(), counters);
         var servedBy = new ServedBy(addresses.advertised());
+        this.access = new Access(node.security().authorizer(), node.metrics());
         this.data = new DataEndpoint(node.database(), redirects, servedBy, counters);
-        this.queue = new QueueEndpoint(node.queue(), node.services(), counters);
+        this.queue =
+                new QueueEndpoint(node.queue(), node.services(), node.security().authorizer(), counters);
         this.backup = new BackupEndpoint(node.services(), redirects, counters);
         var texts = new DataEndpoint(LoadEndpoint.texts(node.services()), redirects, servedBy, counters);
         this.load = new LoadEndpoint(node.services(), texts, redirects, servedBy, counters);
@@ -55,7 +59,10 @@ final class Routes {
             return;
         }
         exchange.parseParameters();
-        route(exchange, endpoint);
+        var credentials = exchange.credentials();
+        if (access.admits(exchange, endpoint, credentials)) {
+            ScopedValue.where(Caller.CURRENT, credentials).run(() -> route(exchange, endpoint));
+        }
     }
 
     private void route(Exchange exchange, Endpoint endpoint) {

@@ -104,6 +104,7 @@ final class StepDownEndpoint {
         } catch (NotOpenException e) {
             throw notOpen(e);
         } catch (DatabaseException e) {
+            Access.checkLeader(e, "stepdown");
             throw fault(String.valueOf(e.getMessage()));
         }
     }

@@ -33,6 +33,7 @@ final class VerifyEndpoint {
                     : verification.last().map(Report::section).orElse(NEVER);
             exchange.json(json -> DiagnosticJson.write(report, json));
         } catch (DatabaseException e) {
+            Access.checkLeader(e, "verify");
             throw new RequestFault(503, String.valueOf(e.getMessage()));
         }
     }

@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.rqlite.api.Statement;
 import org.rqlite.api.metrics.Metrics;
+import org.rqlite.security.Credentials;
 
 /// A queue under test: how it is filled and asked.
 final class Queues implements AutoCloseable {
@@ -50,7 +51,7 @@ final class Queues implements AutoCloseable {
     }
 
     QueuedWrite put(Duration patience, String... texts) throws InterruptedException {
-        var work = Work.of(Stream.of(texts).map(Statement::of).toList());
+        var work = Work.of(Stream.of(texts).map(Statement::of).toList(), Credentials.ANONYMOUS);
         return queue.put(work, released::incrementAndGet, System.nanoTime() + patience.toNanos());
     }
 

@@ -7,6 +7,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rqlite.api.Statement;
+import org.rqlite.security.Credentials;
 
 class WorkTest {
     @ParameterizedTest
@@ -19,7 +20,8 @@ class WorkTest {
                 "INSERT INTO beginners VALUES(1); savepoint"
             })
     void whatMayLeaveATransactionOpenIsWrittenAlone(String sql) {
-        assertThat(Work.of(List.of(Statement.of(sql))).alone()).isTrue();
+        assertThat(Work.of(List.of(Statement.of(sql)), Credentials.ANONYMOUS).alone())
+                .isTrue();
     }
 
     @ParameterizedTest
@@ -32,6 +34,7 @@ class WorkTest {
                 "SAVEPOIN"
             })
     void otherWritesShareABatch(String sql) {
-        assertThat(Work.of(List.of(Statement.of(sql))).alone()).isFalse();
+        assertThat(Work.of(List.of(Statement.of(sql)), Credentials.ANONYMOUS).alone())
+                .isFalse();
     }
 }

@@ -26,6 +26,8 @@ import org.rqlite.api.metrics.Metrics;
 import org.rqlite.http.HttpConfig;
 import org.rqlite.http.HttpServer;
 import org.rqlite.it.Eventually;
+import org.rqlite.security.ApiSecurity;
+import org.rqlite.security.PeerSecurity;
 import org.rqlite.store.Store;
 import org.rqlite.store.StoreConfig;
 import org.rqlite.testkit.Ports;
@@ -82,12 +84,14 @@ final class LocalNode implements AutoCloseable {
                         RandomGenerator.of("L64X128MixRandom"),
                         metrics,
                         UnaryOperator.identity(),
-                        _ -> {}));
+                        _ -> {},
+                        PeerSecurity.none()));
         var status = new TreeMap<String, DiagnosticSource>(Map.of("store", store));
         var server = HttpServer.start(
                 HttpConfig.of("127.0.0.1", 0, HTTP_ADDRESS).withAllowOrigin(allowOrigin),
                 new HttpServer.Parts(
-                        store::services, status, "v10-golden", halt, Instant.EPOCH.plusSeconds(1), metrics, variables));
+                        store::services, status, "v10-golden", halt, Instant.EPOCH.plusSeconds(1), metrics, variables),
+                ApiSecurity.none());
         return new LocalNode(store, server);
     }
 

@@ -74,7 +74,7 @@ enum ArchitectureRule {
 
     RATIS_STAYS_IN_ITS_PACKAGES(noClasses()
             .that()
-            .resideOutsideOfPackages("org.rqlite.store.raft..", "org.rqlite.store.peer..")
+            .resideOutsideOfPackages("org.rqlite.store.raft..", "org.rqlite.store.peer..", "org.rqlite.store.tls..")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("org.apache.ratis..")),

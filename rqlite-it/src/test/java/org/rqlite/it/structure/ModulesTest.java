@@ -39,8 +39,10 @@ class ModulesTest {
                         "org.rqlite.disco.etcd",
                         "org.rqlite.engine",
                         "org.rqlite.http",
+                        "org.rqlite.security",
                         "org.rqlite.server",
                         "org.rqlite.store",
+                        "org.rqlite.thirdparty.bcrypt",
                         "org.rqlite.thirdparty.jetcd",
                         "org.rqlite.thirdparty.ratis");
     }
@@ -49,9 +51,10 @@ class ModulesTest {
     @CsvSource({
         "org.rqlite.api, ''",
         "org.rqlite.engine, org.rqlite.api org.xerial.sqlitejdbc java.sql",
-        "org.rqlite.store, org.rqlite.api org.rqlite.engine org.rqlite.thirdparty.ratis",
-        "org.rqlite.http, org.rqlite.api io.helidon tools.jackson.core java.logging jdk.management jdk.jfr",
-        "org.rqlite.server, org.rqlite.api org.rqlite.store org.rqlite.http org.slf4j tools.jackson.core java. jdk.",
+        "org.rqlite.security, org.rqlite.api org.rqlite.thirdparty.bcrypt tools.jackson.core java.naming",
+        "org.rqlite.store, org.rqlite.api org.rqlite.security org.rqlite.engine org.rqlite.thirdparty.ratis",
+        "org.rqlite.http, org.rqlite.api org.rqlite.security io.helidon tools.jackson.core java.logging jdk.management jdk.jfr",
+        "org.rqlite.server, org.rqlite.api org.rqlite.security org.rqlite.store org.rqlite.http org.slf4j tools.jackson.core java. jdk.",
         "org.rqlite.disco.config, org.rqlite.api tools.jackson.core",
         "org.rqlite.disco.consul, org.rqlite.api org.rqlite.disco.config io.vertx. com.fasterxml.jackson.core",
         "org.rqlite.disco.dns, org.rqlite.api org.rqlite.disco.config",
@@ -75,6 +78,7 @@ class ModulesTest {
         "org.rqlite.engine, org.rqlite.engine.log org.rqlite.engine.sql org.rqlite.engine.sqlite",
         "org.rqlite.store, org.rqlite.store",
         "org.rqlite.http, org.rqlite.http",
+        "org.rqlite.security, org.rqlite.security",
         "org.rqlite.server, ''"
     })
     void exportsItsContractAndNothingElse(String module, String packages) {
@@ -94,7 +98,9 @@ class ModulesTest {
                 "org.rqlite.engine",
                 "org.rqlite.store",
                 "org.rqlite.http",
+                "org.rqlite.security",
                 "org.rqlite.server",
+                "org.rqlite.thirdparty.bcrypt",
                 "org.rqlite.thirdparty.jetcd",
                 "org.rqlite.thirdparty.ratis"
             })

@@ -6,11 +6,13 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.rqlite.server.flags.CommandLine;
 import org.rqlite.server.flags.HostPort;
+import org.rqlite.server.security.ApiClient;
 
 /// Whether the databases of all nodes were the same when they were compared last, if this node runs.
 ///
 /// @param line the flags
-record DifferenceCheck(CommandLine line) implements Check {
+/// @param client needs the permission `status`
+record DifferenceCheck(CommandLine line, ApiClient client) implements Check {
     private static final String TEXT = "\"((?:[^\"\\\\]|\\\\.)*)\"";
     private static final Pattern STATE = Pattern.compile("\"state\":" + TEXT);
     private static final Pattern DIFFERENCE =
@@ -27,7 +29,8 @@ record DifferenceCheck(CommandLine line) implements Check {
     @Override
     public List<Finding> look() {
         var api = HostPort.split(line.word("http-adv-addr")).or(() -> HostPort.split(line.word("http-addr")));
-        var told = api.flatMap(address -> ApiVisit.verification("http://" + address));
+        var told = api.flatMap(
+                address -> ApiVisit.verification(client, (client.isHttps() ? "https://" : "http://") + address));
         if (told.isEmpty()) return List.of(); // it does not run, or knows no leader
         var state = STATE.matcher(told.get());
         if (!state.find() || !state.group(1).equals("undecided")) {

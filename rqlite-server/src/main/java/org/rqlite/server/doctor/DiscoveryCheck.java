@@ -13,12 +13,14 @@ import org.rqlite.server.discovery.OpenDiscovery;
 import org.rqlite.server.flags.CommandLine;
 import org.rqlite.server.flags.HostPort;
 import org.rqlite.server.registry.RegistryCheckup;
+import org.rqlite.server.security.Security;
 
 /// What the discovery service answers: addresses against the number of nodes expected, or the keys of the cluster.
 ///
 /// @param line the flags
 /// @param providers by mode
-record DiscoveryCheck(CommandLine line, Map<String, DiscoveryProvider> providers) implements Check {
+/// @param security with which this node would get in at the others
+record DiscoveryCheck(CommandLine line, Security security, Map<String, DiscoveryProvider> providers) implements Check {
     @Override
     public String name() {
         return "discovery";
@@ -32,7 +34,7 @@ record DiscoveryCheck(CommandLine line, Map<String, DiscoveryProvider> providers
             return switch (discovery.client()) {
                 case AddressDiscovery addresses -> addresses(addresses);
                 case RegistryDiscovery registry ->
-                    new KeyCheck(name(), line).look(new RegistryCheckup(discovery.key(), registry));
+                    new KeyCheck(name(), line, security).look(new RegistryCheckup(discovery.key(), registry));
             };
         } catch (DiscoveryFlagException e) {
             return List.of(
@@ -58,7 +60,7 @@ record DiscoveryCheck(CommandLine line, Map<String, DiscoveryProvider> providers
                     text + ", and -bootstrap-expect is " + expected,
                     "add the missing nodes' addresses: the cluster forms once so many are there"));
         } else findings.add(Finding.ok(name(), text));
-        findings.addAll(new Visit(name(), line).look(Targets.others(line, Targets.parsed(addresses))));
+        findings.addAll(new Visit(name(), line, security).look(Targets.others(line, Targets.parsed(addresses))));
         return findings;
     }
 

@@ -31,6 +31,7 @@ public final class Doctor {
     /// @param providers discovery modes
     /// @return not run yet
     public static Doctor of(CommandLine line, Map<String, DiscoveryProvider> providers) {
+        var own = SecurityCheck.of(line);
         return new Doctor(
                 List.of(
                         new FlagCheck(line, providers.keySet()),
@@ -39,9 +40,10 @@ public final class Doctor {
                         new LimitCheck(),
                         new AddressCheck(line),
                         new PortCheck(line),
-                        new DifferenceCheck(line),
-                        new TargetCheck(line),
-                        new DiscoveryCheck(line, providers)),
+                        own,
+                        new DifferenceCheck(line, own.security().client()),
+                        new TargetCheck(line, own.security()),
+                        new DiscoveryCheck(line, own.security(), providers)),
                 CHECK_MAX);
     }
 

@@ -11,6 +11,7 @@ import java.util.UUID;
 import org.rqlite.server.flags.CommandLine;
 import org.rqlite.server.flags.JoinTarget;
 import org.rqlite.server.registry.RegistryCheckup;
+import org.rqlite.server.security.Security;
 import org.rqlite.store.FolderState;
 
 /// The two keys of a cluster: whether they can be read, fit this node, and name a leader that leads; and whether its
@@ -18,7 +19,8 @@ import org.rqlite.store.FolderState;
 ///
 /// @param check in whose name
 /// @param line the flags
-record KeyCheck(String check, CommandLine line) {
+/// @param security with which this node would get in at the others
+record KeyCheck(String check, CommandLine line, Security security) {
     List<Finding> look(RegistryCheckup registry) throws InterruptedException {
         var findings = new ArrayList<Finding>();
         var keys = registry.read();
@@ -49,10 +51,11 @@ record KeyCheck(String check, CommandLine line) {
 
     /// Who the leader and the other members are, as they say themselves: id, cluster, clock.
     private List<Finding> met(RegistryCheckup.Leader.At leader) throws InterruptedException {
-        var visit = new Visit(check, line);
+        var visit = new Visit(check, line, security);
         var findings = new ArrayList<Finding>();
         if (!others(List.of(leader.raftAddress())).isEmpty()) findings.addAll(visit.node(leader.raftAddress()));
-        var members = leader.apiUrl().isEmpty() ? List.<String>of() : ApiVisit.members(leader.apiUrl());
+        var members =
+                leader.apiUrl().isEmpty() ? List.<String>of() : ApiVisit.members(security.client(), leader.apiUrl());
         var rest = members.stream()
                 .filter(address -> !address.equals(leader.raftAddress()))
                 .toList();
@@ -97,7 +100,8 @@ record KeyCheck(String check, CommandLine line) {
     private Finding leader(RegistryCheckup.Leader.At key) {
         var id = key.id();
         var address = key.address();
-        var leads = key.apiUrl().isEmpty() ? Optional.<String>empty() : ApiVisit.leaderId(key.apiUrl());
+        var leads =
+                key.apiUrl().isEmpty() ? Optional.<String>empty() : ApiVisit.leaderId(security.client(), key.apiUrl());
         if (leads.isPresent()) {
             return leads.get().equals(id)
                     ? Finding.ok(check, "node " + id + " at " + address + " leads, as the key says")
@@ -108,7 +112,7 @@ record KeyCheck(String check, CommandLine line) {
         }
         var target = JoinTarget.parse(address);
         var kind = target.map(at -> PortKind.at(at.address())).orElse(PortKind.OTHER);
-        return kind == PortKind.NODE
+        return kind == PortKind.NODE || kind == PortKind.TLS
                 ? Finding.ok(check, "node " + id + " at " + address + " answers")
                 : Finding.warning(
                         check,

@@ -15,6 +15,9 @@ enum PortKind {
     NODE,
     /// HTTP/1.1, maybe with HTTP/2 besides.
     HTTP,
+    /// An API that says that it wants TLS.
+    HTTPS,
+    /// TLS and nothing else, as the node-to-node port speaks if it requires it.
     TLS,
     OTHER,
     /// Nobody, or nobody who speaks.
@@ -46,7 +49,11 @@ enum PortKind {
             out.write(
                     "HEAD / HTTP/1.1\r\nHost: doctor\r\nConnection: close\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
             out.flush();
-            return of(socket.getInputStream().readNBytes(5));
+            var in = socket.getInputStream();
+            var kind = of(in.readNBytes(5));
+            return kind == HTTP && new String(in.readNBytes(7), StandardCharsets.US_ASCII).equals("1.0 400")
+                    ? HTTPS
+                    : kind;
         } catch (SocketTimeoutException _) {
             return SILENT;
         } catch (IOException _) { // refused, or closed at once

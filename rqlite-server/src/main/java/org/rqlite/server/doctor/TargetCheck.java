@@ -3,11 +3,13 @@ package org.rqlite.server.doctor;
 
 import java.util.List;
 import org.rqlite.server.flags.CommandLine;
+import org.rqlite.server.security.Security;
 
 /// The nodes that `-join` names: whether each is there, and is what it is taken for.
 ///
 /// @param line the flags
-record TargetCheck(CommandLine line) implements Check {
+/// @param security with which this node would get in at the others
+record TargetCheck(CommandLine line, Security security) implements Check {
     @Override
     public String name() {
         return "join";
@@ -22,6 +24,6 @@ record TargetCheck(CommandLine line) implements Check {
             return List.of(Finding.warning(
                     name(), "-join names only this node", "give every node the same list of all nodes"));
         }
-        return new Visit(name(), line).look(others);
+        return new Visit(name(), line, security).look(others);
     }
 }

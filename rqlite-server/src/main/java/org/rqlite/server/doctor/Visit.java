@@ -3,6 +3,7 @@ package org.rqlite.server.doctor;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.ProtocolException;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,8 +15,13 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import org.rqlite.security.Tls;
 import org.rqlite.server.flags.CommandLine;
+import org.rqlite.server.flags.HostPort;
 import org.rqlite.server.flags.JoinTarget;
+import org.rqlite.server.formation.ApiLookup;
+import org.rqlite.server.formation.Located;
+import org.rqlite.server.security.Security;
 import org.rqlite.store.FolderState;
 import org.rqlite.store.NodeCard;
 
@@ -23,7 +29,8 @@ import org.rqlite.store.NodeCard;
 ///
 /// @param check in whose name
 /// @param line this node's flags
-record Visit(String check, CommandLine line) {
+/// @param security with which this node would get in at the others
+record Visit(String check, CommandLine line, Security security) {
     private static final Duration SKEW_MAX = Duration.ofSeconds(2);
     private static final Duration CARD_MAX = Duration.ofSeconds(10);
     private static final int AT_ONCE = 64;
@@ -83,32 +90,65 @@ record Visit(String check, CommandLine line) {
                                 text + " is a node-to-node port and no HTTP API",
                                 "write " + target.address() + ", or name the HTTP port"))
                         : known(text);
-            case HTTP -> api(text, "http://" + target.address());
-            case TLS ->
-                List.of(Finding.warning(
-                        check, text + " speaks TLS", "name the node-to-node port instead, if that has none"));
+            case HTTP -> api(target, false);
+            case HTTPS -> api(target, true);
+            case TLS -> secure(target);
             case OTHER -> List.of(Finding.error(check, text + " is no port of a node", "check host and port"));
         };
     }
 
-    private List<Finding> known(String address) {
-        var told = node(address);
-        return told.isEmpty() ? List.of(stranger(address)) : told;
+    private List<Finding> secure(JoinTarget target) {
+        if (target instanceof JoinTarget.Url) return api(target, true);
+        if (security.peers().dialing().isPresent()) return known(target.text());
+        return List.of(Finding.error(
+                check,
+                target.text() + " speaks TLS alone, and this node dials without",
+                "give it -node-cert and -node-key, and a -node-tls-mode other than allow"));
     }
 
-    /// What a node tells at its node-to-node port; nothing if none does.
+    private List<Finding> known(String address) {
+        try {
+            var card = NodeCard.ask(address, CARD_MAX, security.peers());
+            var findings = new ArrayList<>(met(address, of(card), "the node-to-node port"));
+            security.peers().tls().ifPresent(tls -> findings.add(presented(tls, address)));
+            return findings;
+        } catch (IOException e) {
+            if (security.peers().dialing().isEmpty() || !(e instanceof ProtocolException))
+                return List.of(stranger(address));
+            return List.of(Finding.error(
+                    check, String.valueOf(e.getMessage()), "compare the -node-* flags and files of both nodes"));
+        }
+    }
+
+    private Finding presented(Tls tls, String address) {
+        try {
+            var certificate = Handshake.with(tls, HostPort.split(address).orElseThrow());
+            return Finding.ok(check, "%s presents %s, until %s".formatted(address, certificate, certificate.expiry()));
+        } catch (IOException e) {
+            return Finding.warning(
+                    check,
+                    address + " fails the TLS handshake: " + e.getMessage(),
+                    "mend that before this node gets -node-tls-mode prefer");
+        }
+    }
+
+    /// What a node tells at its node-to-node port; nothing if none is there.
     List<Finding> node(String address) {
-        return NodeCard.ask(address, CARD_MAX)
-                .map(card -> met(address, of(card), "the node-to-node port"))
+        return JoinTarget.parse(address)
+                .map(target -> switch (PortKind.at(target.address())) {
+                    case NODE -> known(address);
+                    case TLS -> secure(target);
+                    case HTTP, HTTPS, OTHER, SILENT -> List.<Finding>of();
+                })
                 .orElse(List.of());
     }
 
-    private static ApiVisit of(NodeCard card) {
+    private ApiVisit of(NodeCard card) {
         return new ApiVisit(
                 card.nodeId(),
                 card.incarnation().toString(),
                 card.clusterId().map(Object::toString).orElse(""),
-                ApiVisit.of(card.apiUrl()).map(ApiVisit::skew).orElse(Duration.ZERO));
+                ApiVisit.skew(security.client(), card.apiUrl()));
     }
 
     private Finding stranger(String text) {
@@ -118,11 +158,22 @@ record Visit(String check, CommandLine line) {
                 "check host and port, that node's log, and that all nodes run releases that go together");
     }
 
-    private List<Finding> api(String text, String url) {
-        var found = ApiVisit.of(url);
-        return found.isEmpty()
-                ? List.of(Finding.error(check, text + " is not the HTTP API of a node", "check host and port"))
-                : met(text, found.get(), "the HTTP API");
+    private List<Finding> api(JoinTarget target, boolean tls) {
+        var text = target.text();
+        var client = security.client().of(target);
+        var url = new JoinTarget.Url(tls, "", target.address());
+        if (tls != (target instanceof JoinTarget.Url given ? given.tls() : client.isHttps())) {
+            return List.of(
+                    Finding.error(check, text + (tls ? " speaks HTTPS" : " speaks no HTTPS"), "write " + url.text()));
+        }
+        var found = ApiVisit.of(client, url.text());
+        if (found.isPresent()) return met(text, found.get(), "the HTTP API");
+        // a user who may only join is told where
+        return switch (new ApiLookup(client).ask(url, CARD_MAX)) {
+            case Located.At at -> known(at.raftAddress());
+            case Located.Mistaken(var why) -> List.of(Finding.error(check, why, ""));
+            case Located.Silent(var why) -> List.of(Finding.error(check, why, "check host and port"));
+        };
     }
 
     private List<Finding> met(String text, ApiVisit there, String port) {

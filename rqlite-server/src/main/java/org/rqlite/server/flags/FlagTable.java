@@ -46,68 +46,49 @@ final class FlagTable {
                             STRING,
                             "",
                             "Value of the Access-Control-Allow-Origin header of each response"),
-                    later("auth", STRING, "", "Path of the credentials file", "users and permissions"),
-                    later(
-                            "http-cert",
-                            STRING,
-                            "",
-                            "Path of the PEM certificate; with -http-key switches HTTPS on",
-                            "HTTPS"),
-                    later("http-key", STRING, "", "Path of the PEM private key", "HTTPS"),
-                    later(
+                    Flag.built("auth", STRING, "", "Path of the credentials file, which is read anew when it changes"),
+                    Flag.built(
+                            "http-cert", STRING, "", "Path of the PEM certificate; with -http-key switches HTTPS on"),
+                    Flag.built("http-key", STRING, "", "Path of the PEM private key"),
+                    Flag.built(
                             "http-ca-cert",
                             STRING,
                             "",
-                            "Path of the PEM certificates that sign those of clients",
-                            "HTTPS"),
-                    later("http-verify-client", BOOL, "false", "Ask every client for a certificate", "HTTPS"),
-                    later(
+                            "Path of the PEM certificates that sign those of clients, and of https:// targets of -join"),
+                    Flag.built("http-verify-client", BOOL, "false", "Ask every client for a certificate"),
+                    Flag.built(
                             "http-verify-common-name",
                             STRING,
                             "",
-                            "Common name that a client's certificate must have",
-                            "HTTPS")));
+                            "Common name that a client's certificate must have")));
 
     private static final FlagGroup NODE_TLS = new FlagGroup(
             "TLS between nodes",
             List.of(
-                    later(
+                    Flag.built(
                             "node-cert",
                             STRING,
                             "",
-                            "Path of the PEM certificate; with -node-key switches TLS between nodes on",
-                            "TLS between nodes"),
-                    later("node-key", STRING, "", "Path of the PEM private key", "TLS between nodes"),
-                    later(
-                            "node-ca-cert",
-                            STRING,
-                            "",
-                            "Path of the PEM certificates that sign those of other nodes",
-                            "TLS between nodes"),
-                    later(
+                            "Path of the PEM certificate; with -node-key switches TLS between nodes on"),
+                    Flag.built("node-key", STRING, "", "Path of the PEM private key"),
+                    Flag.built(
+                            "node-ca-cert", STRING, "", "Path of the PEM certificates that sign those of other nodes"),
+                    Flag.built(
                             "node-no-verify",
                             BOOL,
                             "false",
-                            "Do not check other nodes' certificates",
-                            "TLS between nodes"),
-                    later(
-                            "node-verify-client",
-                            BOOL,
-                            "false",
-                            "Ask every node that connects for a certificate",
-                            "TLS between nodes"),
-                    later(
+                            "Do not check the certificates of the nodes that this one dials"),
+                    Flag.built("node-verify-client", BOOL, "false", "Ask every node that connects for a certificate"),
+                    Flag.built(
                             "node-verify-server-name",
                             STRING,
                             "",
-                            "Host name that every node's certificate must carry",
-                            "TLS between nodes"),
-                    later(
+                            "Host name that every node's certificate must carry"),
+                    Flag.built(
                             "node-verify-common-name",
                             STRING,
                             "",
-                            "Common name that the certificate of a node that connects must have",
-                            "TLS between nodes")));
+                            "Common name that the certificate of a node that connects must have")));
 
     private static final FlagGroup CLUSTER = new FlagGroup(
             "Cluster and discovery",
@@ -133,12 +114,11 @@ final class FlagTable {
                             "5",
                             "Rounds of attempts to join; without effect together with -bootstrap-expect"),
                     Flag.built("join-interval", DURATION, "3s", "Pause between two rounds"),
-                    later(
+                    Flag.built(
                             "join-as",
                             STRING,
                             "",
-                            "User of the credentials file as which to join",
-                            "users and permissions"),
+                            "User as which to join and to leave; the password is that of -join-password-file, RQLITE_JOIN_PASSWORD or -auth"),
                     Flag.built(
                             "bootstrap-expect",
                             INT,
@@ -336,7 +316,7 @@ final class FlagTable {
             "Of rqlite 7 only",
             List.of(
                     nothing("tls1011", BOOL, "false", "Allow TLS 1.0 and 1.1", "TLS below 1.2 is not offered"),
-                    later("http-no-verify", BOOL, "false", "Do not check the certificate of the node to join", "HTTPS"),
+                    Flag.built("http-no-verify", BOOL, "false", "Do not check the certificate of the node to join"),
                     nothing("node-encrypt", BOOL, "false", "Encrypt between nodes", "-node-cert and -node-key do"),
                     later(
                             "join-source-ip",
@@ -387,6 +367,16 @@ final class FlagTable {
                             BOOL,
                             "false",
                             "Look first for what rqlited doctor looks for; an error stops the start"),
+                    Flag.built(
+                            "join-password-file",
+                            STRING,
+                            "",
+                            "Path of a file whose first line is the password of -join-as"),
+                    Flag.built(
+                            "node-tls-mode",
+                            STRING,
+                            "require",
+                            "For switching a running cluster to TLS or back: allow accepts both and dials without, prefer accepts both and dials with, require speaks TLS alone"),
                     Flag.built(
                             "log-format",
                             STRING,

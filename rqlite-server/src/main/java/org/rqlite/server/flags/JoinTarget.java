@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.server.flags;
 
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import org.rqlite.security.Credentials;
 
 /// One entry of `-join` (A10).
 public sealed interface JoinTarget {
@@ -19,6 +22,21 @@ public sealed interface JoinTarget {
         @Override
         public String toString() {
             return text(); // without the password
+        }
+
+        @Override
+        public Optional<Credentials> credentials() {
+            var parts = userInfo.split(":", 2);
+            return Optional.of(new Credentials(decoded(parts[0]), parts.length > 1 ? decoded(parts[1]) : ""))
+                    .filter(user -> !user.isAnonymous());
+        }
+
+        private static String decoded(String part) {
+            try {
+                return URLDecoder.decode(part.replace("+", "%2B"), StandardCharsets.UTF_8);
+            } catch (IllegalArgumentException _) { // a percent sign that stands for itself
+                return part;
+            }
         }
 
         private String scheme() {
@@ -46,6 +64,11 @@ public sealed interface JoinTarget {
     /// @return one word
     String text();
 
+    /// The user that it names.
+    default Optional<Credentials> credentials() {
+        return Optional.empty();
+    }
+
     /// Reads an entry.
     ///
     /// @param entry `host:port`, or `http://` or `https://` and host, perhaps a port, perhaps a user before it
@@ -69,6 +92,7 @@ public sealed interface JoinTarget {
 
     private static boolean isConnectable(HostPort address) {
         return !address.host().isEmpty()
+                && !address.host().contains("@")
                 && address.number().filter(port -> port > 0).isPresent();
     }
 }

@@ -4,12 +4,14 @@ package org.rqlite.server.flags;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// The command line for the log, without what may hold secrets: rqlite shows the passwords of an inline
 /// `-disco-config` and of a URL to join.
 public final class LaunchCommand {
     private static final String SECRET = "disco-config";
-    private static final Pattern USER = Pattern.compile("(?i)(https?://)[^/,\\s]*@"); // of a URL to join
+    // a password that was not encoded may hold commas, slashes and blanks
+    private static final Pattern USER = Pattern.compile("(?is)((?:^--?join=|^|,)(?:https?://)?+)(?:(?!,https?://).)*@");
 
     private LaunchCommand() {}
 
@@ -26,13 +28,21 @@ public final class LaunchCommand {
     /// @param arguments of the process
     /// @return the program's name before them
     public static List<String> words(List<String> arguments) {
-        var words = new ArrayList<String>(List.of("rqlited"));
+        return Stream.concat(Stream.of("rqlited"), masked(arguments).stream()).toList();
+    }
+
+    static String withoutUsers(String addresses) {
+        return USER.matcher(addresses).replaceAll("$1***@");
+    }
+
+    static List<String> masked(List<String> arguments) {
+        var words = new ArrayList<String>();
         boolean masked = false;
         for (var word : arguments) {
             var name = word.replaceFirst("^--?", "");
             if (masked) words.add("***");
             else if (name.startsWith(SECRET + "=") && word.startsWith("-")) words.add("-" + SECRET + "=***");
-            else words.add(USER.matcher(word).replaceAll("$1***@"));
+            else words.add(word.contains(":") ? withoutUsers(word) : word);
             masked = !masked && word.startsWith("-") && name.equals(SECRET);
         }
         return List.copyOf(words);

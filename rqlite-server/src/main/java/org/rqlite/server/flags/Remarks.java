@@ -24,7 +24,11 @@ public final class Remarks {
     /// @param line the flags
     /// @return one warning a flag, by name
     public static List<String> noMeaning(CommandLine line) {
-        return given(line).flatMap(Remarks::idle).toList();
+        var withoutTls = Stream.of("node-no-verify", "node-verify-server-name")
+                .filter(name ->
+                        line.given().contains(name) && line.word("node-cert").isEmpty())
+                .map(name -> "-" + name + " has no effect: there is no TLS without -node-cert");
+        return Stream.concat(given(line).flatMap(Remarks::idle), withoutTls).toList();
     }
 
     /// Tells what is wrong with words behind the data directory.
@@ -35,8 +39,8 @@ public final class Remarks {
     public static String surplus(CommandLine line, List<String> words) {
         var rest = line.rest();
         var text = "arguments after data directory (%s) are not accepted ([%s])"
-                .formatted(line.dataFolder(), String.join(" ", rest.subList(1, rest.size())));
-        var command = NearestName.of(rest.getFirst(), List.of("doctor", "recover"));
+                .formatted(line.dataFolder(), String.join(" ", LaunchCommand.masked(rest.subList(1, rest.size()))));
+        var command = NearestName.of(rest.getFirst(), List.of("doctor", "hash-password", "recover"));
         return swallowed(line, words)
                 .or(() -> command.map(name -> "did you mean rqlited " + name + "?"))
                 .or(() -> Optional.of("flags stand before it")

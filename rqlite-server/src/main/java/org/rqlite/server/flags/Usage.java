@@ -13,6 +13,7 @@ public final class Usage {
 
             Usage: rqlited [flags] <data directory>
                    rqlited doctor [flags] <data directory>     says what keeps a node from starting or from the others
+                   rqlited hash-password                       makes a bcrypt hash for the file of -auth
                    rqlited recover [flags] <data directory>    goes on alone when most nodes, or the database, are lost
             """;
     private static final String BRIEF = """

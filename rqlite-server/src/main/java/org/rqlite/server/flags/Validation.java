@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.rqlite.security.TlsMode;
 
 /// Whether flags make sense together, in rqlite's order and words. rqlite tells the first problem; here all are told.
 public final class Validation {
@@ -22,6 +23,7 @@ public final class Validation {
             "http-ca-cert",
             "http-cert",
             "http-key",
+            "join-password-file",
             "node-ca-cert",
             "node-cert",
             "node-key",
@@ -103,7 +105,15 @@ public final class Validation {
             check(
                     nameGiven && !line.toggle(side + "-verify-client"),
                     "-" + side + "-verify-common-name requires -" + side + "-verify-client");
+            // who asks for it would believe in a lock that is not there
+            requires(line.toggle(side + "-verify-client"), side + "-verify-client", side + "-cert");
         }
+        requires(!line.word("node-ca-cert").isEmpty(), "node-ca-cert", "node-cert");
+        requires(line.given().contains("node-tls-mode"), "node-tls-mode", "node-cert");
+        requires(!line.word("join-password-file").isEmpty(), "join-password-file", "join-as");
+        check(
+                TlsMode.of(line.word("node-tls-mode")).isEmpty(),
+                "-node-tls-mode must be one of allow, prefer, or require");
     }
 
     private void addresses() {
@@ -141,8 +151,15 @@ public final class Validation {
         var founders = line.whole("bootstrap-expect");
         var join = line.entries("join");
         check(founders > 0 && line.toggle("raft-non-voter"), "bootstrapping only applicable to voting nodes");
-        for (var entry : join) {
-            check(JoinTarget.parse(entry).isEmpty(), entry + " is an invalid join address" + cure(entry));
+        var invalid =
+                join.stream().filter(entry -> JoinTarget.parse(entry).isEmpty()).toList();
+        if (line.word("join").contains("@")) { // any of them may be part of a password
+            check(
+                    !invalid.isEmpty(),
+                    LaunchCommand.withoutUsers(line.word("join"))
+                            + " holds an invalid join address: write http://user:password@host:port, a comma of the password as %2C");
+        } else {
+            invalid.forEach(entry -> problems.add(entry + " is an invalid join address" + cure(entry)));
         }
         if (!join.isEmpty() && founders == 0) {
             var own = Addresses.own(line);
@@ -242,6 +259,10 @@ public final class Validation {
                 .ifPresent(address -> problems.add(
                         "advertised %s address is not routable (%s), specify it via -%s-addr or -%s-adv-addr"
                                 .formatted(name, address.host(), flag, flag)));
+    }
+
+    private void requires(boolean given, String flag, String other) {
+        check(given && line.word(other).isEmpty(), "-" + flag + " requires -" + other);
     }
 
     private void pair(String one, String other) {

@@ -28,7 +28,13 @@ final class BootLoop {
     private List<String> problems = List.of(); // of the last turn
 
     BootLoop(Formation formation, FormationConfig config, TargetSource targets, LoopTime time, RandomGenerator random) {
-        this(formation, config, targets, time, random, new Locator(formation, config.connectTimeout()));
+        this(
+                formation,
+                config,
+                targets,
+                time,
+                random,
+                new Locator(formation, config.client(), config.connectTimeout()));
     }
 
     BootLoop(

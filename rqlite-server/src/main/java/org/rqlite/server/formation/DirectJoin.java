@@ -23,7 +23,7 @@ public final class DirectJoin {
     public DirectJoin(Formation formation, FormationConfig config) {
         this.formation = formation;
         this.config = config;
-        this.locator = new Locator(formation, config.connectTimeout());
+        this.locator = new Locator(formation, config.client(), config.connectTimeout());
     }
 
     /// Tries once; half a minute at most.

@@ -4,6 +4,7 @@ package org.rqlite.server.formation;
 import java.time.Duration;
 import java.util.List;
 import org.rqlite.server.flags.JoinTarget;
+import org.rqlite.server.security.ApiClient;
 
 /// How a node is to get into a cluster.
 ///
@@ -12,10 +13,22 @@ import org.rqlite.server.flags.JoinTarget;
 /// @param rounds of joining an existing cluster
 /// @param boot of founding a new one
 /// @param connectTimeout longest wait for a node to say that it is there
-public record FormationConfig(Self self, List<JoinTarget> targets, Rounds rounds, Boot boot, Duration connectTimeout) {
+/// @param client asks targets that are HTTP APIs
+public record FormationConfig(
+        Self self, List<JoinTarget> targets, Rounds rounds, Boot boot, Duration connectTimeout, ApiClient client) {
     /// Copies the list.
     public FormationConfig {
         targets = List.copyOf(targets);
+    }
+
+    /// For a node without users and TLS.
+    public FormationConfig(Self self, List<JoinTarget> targets, Rounds rounds, Boot boot, Duration connectTimeout) {
+        this(self, targets, rounds, boot, connectTimeout, ApiClient.PLAIN);
+    }
+
+    /// The same for a node that has them.
+    public FormationConfig with(ApiClient other) {
+        return new FormationConfig(self, targets, rounds, boot, connectTimeout, other);
     }
 
     /// Node-to-node addresses among the targets, as far as one can tell without asking.

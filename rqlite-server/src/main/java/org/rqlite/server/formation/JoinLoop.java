@@ -23,7 +23,7 @@ final class JoinLoop {
         this.formation = formation;
         this.config = config;
         this.time = time;
-        this.locator = new Locator(formation, config.connectTimeout());
+        this.locator = new Locator(formation, config.client(), config.connectTimeout());
         this.round = new JoinRound(formation, config.self());
     }
 

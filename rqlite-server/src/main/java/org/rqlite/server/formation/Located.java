@@ -2,7 +2,7 @@
 package org.rqlite.server.formation;
 
 /// Where a target's node-to-node port is.
-sealed interface Located {
+public sealed interface Located {
     /// Found, and it answers.
     ///
     /// @param raftAddress `host:port`

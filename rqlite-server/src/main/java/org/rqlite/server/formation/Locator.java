@@ -11,6 +11,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.rqlite.api.Formation;
 import org.rqlite.server.flags.JoinTarget;
+import org.rqlite.server.security.ApiClient;
 
 /// Finds the node-to-node ports behind targets of either form (A10).
 final class Locator {
@@ -18,17 +19,18 @@ final class Locator {
 
     private final Formation formation;
     private final HostLookup names = new HostLookup();
-    private final ApiLookup api = new ApiLookup();
+    private final ApiLookup api;
     private final Duration timeout;
 
     /// @param connectTimeout longest wait for a connection, if it is shorter than what a live node needs
-    Locator(Formation formation, Duration connectTimeout) {
-        this(formation, connectTimeout, LIVELY);
+    Locator(Formation formation, ApiClient client, Duration connectTimeout) {
+        this(formation, client, connectTimeout, LIVELY);
     }
 
     /// @param lively within which a node that is there answers
-    Locator(Formation formation, Duration connectTimeout, Duration lively) {
+    Locator(Formation formation, ApiClient client, Duration connectTimeout, Duration lively) {
         this.formation = formation;
+        this.api = new ApiLookup(client);
         this.timeout = connectTimeout.compareTo(lively) < 0 ? connectTimeout : lively;
     }
 
@@ -86,11 +88,16 @@ final class Locator {
             case SELF -> new Located.At(address, true);
             case NOTHING -> new Located.Silent("nobody answers at " + address);
             case SOMETHING_ELSE -> {
-                var answer = api.ask(new JoinTarget.Url(false, "", target.address()), timeout);
-                yield answer instanceof Located.At
-                        ? answer
-                        : new Located.Mistaken(address + " is neither the node-to-node port nor the HTTP API of a node,"
-                                + " or a TLS port: check host and port");
+                var answer = api.ask(new JoinTarget.Url(api.client().isHttps(), "", target.address()), timeout);
+                if (answer instanceof Located.At) yield answer;
+                var asNode = formation
+                        .obstacle(address, timeout)
+                        .map(why -> "; " + why)
+                        .orElse("");
+                var asApi = answer instanceof Located.Mistaken(var why) ? "; " + why : "";
+                yield new Located.Mistaken(
+                        address + " is neither the node-to-node port nor the HTTP API of a node that lets this one in"
+                                + asNode + asApi);
             }
         };
     }

@@ -15,6 +15,8 @@ record Origin(String loggers, String prefix, boolean library) {
             new Origin("org.rqlite.store.disk", "snapshot", false),
             new Origin("org.rqlite.store", "store", false),
             new Origin("org.rqlite.http", "http", false),
+            new Origin("org.rqlite.security", "security", false),
+            new Origin("org.rqlite.server.security", "security", false),
             new Origin("org.rqlite.disco.dnssrv", "disco-dnssrv", false),
             new Origin("org.rqlite.disco.dns", "disco-dns", false),
             new Origin("org.rqlite.disco", "disco", false),

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.rqlite.server.flags.FlagParser;
 import org.rqlite.server.flags.ParseOutcome;
 import org.rqlite.server.formation.StubPort;
+import org.rqlite.server.security.ApiClient;
 
 class DifferenceCheckTest {
     @Test
@@ -36,7 +37,7 @@ class DifferenceCheckTest {
         try (var api = StubPort.http(200, answer)) {
             var flags = List.of("-http-addr", api.address().toString(), "data");
             if (!(FlagParser.parse(flags) instanceof ParseOutcome.Parsed(var line))) throw new AssertionError(flags);
-            return new DifferenceCheck(line).look();
+            return new DifferenceCheck(line, ApiClient.PLAIN).look();
         }
     }
 }

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.rqlite.server.flags.CommandLine;
 import org.rqlite.server.flags.FlagParser;
 import org.rqlite.server.flags.ParseOutcome;
+import org.rqlite.server.security.Security;
 import org.rqlite.testkit.Ports;
 
 /// Each cause is made for real on this machine, and found.
@@ -166,7 +167,7 @@ class DoctorTest {
 
     @Test
     void findsAJoinListOfThisNodeAlone() throws Exception {
-        assertThat(new TargetCheck(parse("-bootstrap-expect 3 -join localhost:4002 data")).look())
+        assertThat(new TargetCheck(parse("-bootstrap-expect 3 -join localhost:4002 data"), Security.none()).look())
                 .extracting(Finding::text)
                 .containsExactly("-join names only this node");
     }
@@ -211,7 +212,7 @@ class DoctorTest {
     @Test
     void namesAModeWhoseProviderIsMissing() throws Exception {
         assertError(
-                new DiscoveryCheck(parse("-disco-mode dns -bootstrap-expect 3 data"), Map.of()).look(),
+                new DiscoveryCheck(parse("-disco-mode dns -bootstrap-expect 3 data"), Security.none(), Map.of()).look(),
                 "discovery mode dns is not part of this distribution");
     }
 
@@ -272,7 +273,9 @@ class DoctorTest {
     }
 
     private List<Finding> look(String target) throws InterruptedException {
-        return new TargetCheck(parse("-bootstrap-expect 3 -join localhost:4002," + target + " " + temp.resolve("data")))
+        return new TargetCheck(
+                        parse("-bootstrap-expect 3 -join localhost:4002," + target + " " + temp.resolve("data")),
+                        Security.none())
                 .look();
     }
 

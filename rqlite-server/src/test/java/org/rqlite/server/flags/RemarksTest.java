@@ -12,16 +12,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RemarksTest {
     @Test
     void whatIsNotBuiltIsToldInOneLine() {
-        assertThat(Remarks.notBuilt(parse("-raft-remove-shutdown -auth a -join-as bob -bootstrap-expect 3")))
-                .isEqualTo("not built yet: -auth (users and permissions),"
-                        + " -join-as (users and permissions), -raft-remove-shutdown (removing nodes)");
+        assertThat(Remarks.notBuilt(parse("-raft-remove-shutdown -cdc-config a -otlp-insecure -bootstrap-expect 3")))
+                .isEqualTo("not built yet: -cdc-config (change data capture),"
+                        + " -otlp-insecure (OpenTelemetry), -raft-remove-shutdown (removing nodes)");
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {
                 "-fk",
-                "-auth=",
+                "-cdc-config=",
                 "-otlp-interval 30s",
                 "-bootstrap-expect 3",
                 "-raft-non-voter",

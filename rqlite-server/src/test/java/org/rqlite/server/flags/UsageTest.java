@@ -35,7 +35,7 @@ class UsageTest {
     @Test
     void marksWhatDoesNotWork() {
         assertThat(Usage.text())
-                .contains("  -auth string\n    \tPath of the credentials file [not built yet]\n")
+                .contains("  -otlp-insecure\n    \tPush without TLS [not built yet]\n")
                 .contains("  -on-disk\n    \tKeep the database on disk [no effect]\n");
     }
 }

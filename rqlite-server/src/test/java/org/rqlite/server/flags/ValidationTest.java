@@ -26,7 +26,7 @@ class ValidationTest {
                 "-auto-backup /no/such | /no/such does not exist",
                 "-auto-restore /no/such | /no/such does not exist",
                 "-http-ca-cert /no/such | /no/such does not exist",
-                "-node-ca-cert /no/such | /no/such does not exist",
+                "-node-cert . -node-key . -node-ca-cert /no/such | /no/such does not exist",
                 "-extensions-path /no/such | extension path does not exist: /no/such",
                 "-http-cert / | either both -http-cert and -http-key must be set, or neither",
                 "-node-key / | either both -node-cert and -node-key must be set, or neither",
@@ -104,7 +104,7 @@ class ValidationTest {
                 "-disco-mode dns -bootstrap-expect 3",
                 "-disco-mode dns -raft-non-voter",
                 "-disco-mode etcd-kv",
-                "-http-verify-client -http-verify-common-name n",
+                "-http-cert . -http-key . -http-verify-client -http-verify-common-name n",
                 "-otlp-endpoint a:1 -otlp-insecure"
             })
     void acceptsWhatRqliteAccepts(String flags) {

@@ -11,6 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rqlite.server.flags.HostPort;
 import org.rqlite.server.flags.JoinTarget;
+import org.rqlite.server.security.ApiClient;
 import org.rqlite.testkit.Ports;
 
 class ApiLookupTest {
@@ -30,12 +31,12 @@ class ApiLookupTest {
         try (var node = StubPort.http(401, "")) {
             var target = new JoinTarget.Url(false, "bob:secret", node.address());
 
-            var answer = new ApiLookup().ask(target, TIMEOUT);
+            var answer = new ApiLookup(ApiClient.PLAIN).ask(target, TIMEOUT);
 
             assertThat(node.heads).contains("Authorization: Basic Ym9iOnNlY3JldA==");
             assertThat(answer)
                     .isEqualTo(new Located.Mistaken("http://" + node.address()
-                            + " wants credentials: name the node-to-node address, host:port, instead"));
+                            + " wants credentials: give -join-as a user with the permission join"));
         }
     }
 
@@ -68,7 +69,7 @@ class ApiLookupTest {
         // a port of this process's own range: one that was bound a moment ago may be somebody else's now
         var nobody = new HostPort("127.0.0.1", Integer.toString(Ports.free()));
 
-        assertThat(new ApiLookup().ask(new JoinTarget.Url(false, "", nobody), TIMEOUT))
+        assertThat(new ApiLookup(ApiClient.PLAIN).ask(new JoinTarget.Url(false, "", nobody), TIMEOUT))
                 .isInstanceOfSatisfying(
                         Located.Silent.class,
                         silent -> assertThat(silent.reason()).startsWith("no answer from http://" + nobody + ": "));
@@ -77,7 +78,8 @@ class ApiLookupTest {
     @Test
     void aNodeThatHangsIsLeftInTime() throws IOException {
         try (var hanging = StubPort.silent()) {
-            var answer = new ApiLookup().ask(new JoinTarget.Url(false, "", hanging.address()), Duration.ofMillis(200));
+            var answer = new ApiLookup(ApiClient.PLAIN)
+                    .ask(new JoinTarget.Url(false, "", hanging.address()), Duration.ofMillis(200));
 
             assertThat(answer).isEqualTo(new Located.Silent("no answer from http://" + hanging.address() + " in time"));
         }
@@ -86,7 +88,7 @@ class ApiLookupTest {
     @Test
     void httpsWhereThereIsNoneSaysWhatToWrite() throws IOException {
         try (var plain = StubPort.blunt("HTTP/1.1 400 Bad Request\r\n\r\n")) {
-            var answer = new ApiLookup().ask(new JoinTarget.Url(true, "", plain.address()), TIMEOUT);
+            var answer = new ApiLookup(ApiClient.PLAIN).ask(new JoinTarget.Url(true, "", plain.address()), TIMEOUT);
 
             assertThat(answer)
                     .isInstanceOfSatisfying(
@@ -99,6 +101,6 @@ class ApiLookupTest {
     }
 
     private static Located ask(StubPort door) {
-        return new ApiLookup().ask(new JoinTarget.Url(false, "", door.address()), TIMEOUT);
+        return new ApiLookup(ApiClient.PLAIN).ask(new JoinTarget.Url(false, "", door.address()), TIMEOUT);
     }
 }

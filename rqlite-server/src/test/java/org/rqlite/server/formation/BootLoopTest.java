@@ -11,6 +11,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.rqlite.api.Formation.AnnounceOutcome;
 import org.rqlite.api.Formation.Door;
 import org.rqlite.api.Formation.JoinOutcome;
+import org.rqlite.server.security.ApiClient;
 
 /// Founding together or joining, turn by turn, in time that does not pass by itself.
 @Isolated
@@ -185,7 +186,7 @@ class BootLoopTest {
                         TargetSource.fixed(Configs.boot(3, targets).targets()),
                         time,
                         new SplittableRandom(7),
-                        new Locator(formation, PATIENCE, PATIENCE))
+                        new Locator(formation, ApiClient.PLAIN, PATIENCE, PATIENCE))
                 .run();
     }
 }

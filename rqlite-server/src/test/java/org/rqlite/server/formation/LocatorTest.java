@@ -10,13 +10,14 @@ import org.junit.jupiter.api.Test;
 import org.rqlite.api.Formation.Door;
 import org.rqlite.server.flags.HostPort;
 import org.rqlite.server.flags.JoinTarget;
+import org.rqlite.server.security.ApiClient;
 
 /// Both forms of `-join`, and what is said of those that fit neither (A10).
 class LocatorTest {
     private static final Duration PATIENCE = Duration.ofSeconds(30); // a door that is there answers, late if need be
 
     private final FakeFormation formation = new FakeFormation();
-    private final Locator locator = new Locator(formation, PATIENCE, PATIENCE);
+    private final Locator locator = new Locator(formation, ApiClient.PLAIN, PATIENCE, PATIENCE);
 
     @Test
     void aBareAddressIsANodeToNodePortIfThatAnswersA10() throws Exception {
@@ -108,7 +109,7 @@ class LocatorTest {
             var target = new JoinTarget.Url(false, "", silent.address());
             formation.doors.put(silent.address().toString(), Door.NOTHING);
 
-            var found = new Locator(formation, Duration.ofMillis(200)).locate(List.of(target));
+            var found = new Locator(formation, ApiClient.PLAIN, Duration.ofMillis(200)).locate(List.of(target));
 
             assertThat(found.get(target)).isInstanceOf(Located.Silent.class);
         }

@@ -12,6 +12,7 @@ import org.rqlite.api.DatabaseException;
 import org.rqlite.api.InvalidDatabaseException;
 import org.rqlite.api.Loads;
 import org.rqlite.api.ReadPolicy;
+import org.rqlite.api.RefusedException;
 import org.rqlite.api.Request;
 import org.rqlite.api.ResultSink;
 import org.rqlite.api.Row;
@@ -73,6 +74,7 @@ final class TextLoad {
             var served = loads.load(request, outcome);
             if (outcome.fault.isEmpty()) return served;
         } catch (DatabaseException e) {
+            if (part.line() == 1 && e instanceof RefusedException refusal && refusal.isUnauthorized()) throw e;
             var fate = e.mayHaveCommitted() ? ". The part that begins there may have been loaded" : "";
             throw new InvalidDatabaseException(refusal(part, String.valueOf(e.getMessage())) + fate);
         }

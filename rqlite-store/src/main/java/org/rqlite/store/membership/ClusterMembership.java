@@ -224,6 +224,16 @@ public final class ClusterMembership implements Formation, AutoCloseable {
         }
     }
 
+    @Override
+    public Optional<String> obstacle(String address, Duration timeout) {
+        try {
+            var _ = introductions.ask(address, timeout);
+            return Optional.empty();
+        } catch (PeerException e) {
+            return Optional.ofNullable(e.getMessage());
+        }
+    }
+
     /// Whether this node was told that it was removed from the cluster.
     ///
     /// @return true until it has joined again

@@ -139,9 +139,13 @@ final class Greeter implements AutoCloseable {
 
     private void note(String address, Throwable error) {
         var cause = error.getCause() == null ? error : error.getCause();
-        if (!(cause instanceof PeerException e) || e.kind() != PeerException.Kind.OTHER_CLUSTER) return;
+        if (!(cause instanceof PeerException e)) return;
+        // at a member's address that is a matter of TLS, as a rule
+        var misfit =
+                e.kind() == PeerException.Kind.NOT_A_NODE && book.addresses().contains(address);
+        if (!misfit && e.kind() != PeerException.Kind.OTHER_CLUSTER) return;
         synchronized (strangers) {
-            if (strangers.size() >= TARGETS_MAX || !strangers.add(address)) return;
+            if (strangers.size() >= TARGETS_MAX || !strangers.add(String.valueOf(e.getMessage()))) return;
         }
         LOG.log(Level.WARNING, () -> String.valueOf(e.getMessage()));
     }

@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.thirdparty.io.grpc.Attributes;
 import org.apache.ratis.thirdparty.io.grpc.ServerTransportFilter;
+import org.jspecify.annotations.Nullable;
 
 /// Counts what other nodes take up of this one, against the limits (I9, I10). Any thread.
 final class Allowance extends ServerTransportFilter {
@@ -42,8 +43,9 @@ final class Allowance extends ServerTransportFilter {
     }
 
     @Override
-    public void transportTerminated(Attributes transport) {
-        connections.decrementAndGet();
+    public void transportTerminated(@Nullable Attributes transport) {
+        // told of connections that never became ready, too
+        if (transport != null && transport.get(SURPLUS) != null) connections.decrementAndGet();
     }
 
     /// Whether a connection is one too many.

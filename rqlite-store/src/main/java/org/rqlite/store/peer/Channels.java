@@ -9,6 +9,8 @@ import java.util.function.UnaryOperator;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.rqlite.api.disco.HostPort;
+import org.rqlite.security.PeerSecurity;
+import org.rqlite.store.tls.TlsDialing;
 
 /// The connections to other nodes, one for each address, the least used given up first. Any thread.
 final class Channels implements AutoCloseable {
@@ -19,6 +21,7 @@ final class Channels implements AutoCloseable {
 
     private final PeerLimits limits;
     private final UnaryOperator<String> route;
+    private final PeerSecurity security;
     private final ReentrantLock lock = new ReentrantLock();
     private final Map<String, Open> open = new LinkedHashMap<>(16, 0.75f, true); // guarded by lock
     private boolean closed; // guarded by lock
@@ -26,7 +29,8 @@ final class Channels implements AutoCloseable {
     private record Open(ManagedChannel channel, long since) {}
 
     /// @param route the address to dial for an address
-    Channels(PeerLimits limits, UnaryOperator<String> route) {
+    Channels(PeerLimits limits, UnaryOperator<String> route, PeerSecurity security) {
+        this.security = security;
         this.limits = limits;
         this.route = route;
     }
@@ -66,9 +70,10 @@ final class Channels implements AutoCloseable {
     }
 
     private ManagedChannel connect(HostPort address) {
-        return NettyChannelBuilder.forTarget(AddressResolver.target(address))
-                .usePlaintext()
-                .directExecutor() // our listeners only pass on
+        var builder =
+                NettyChannelBuilder.forTarget(AddressResolver.target(address)).usePlaintext();
+        security.dialing().ifPresent(tls -> builder.useTransportSecurity().sslContext(new TlsDialing(tls)));
+        return builder.directExecutor() // our listeners only pass on
                 .disableRetry() // a write goes out once (S9)
                 .maxInboundMessageSize(PeerLimits.MESSAGE_BYTES_MAX)
                 .flowControlWindow(FLOW_WINDOW_BYTES)

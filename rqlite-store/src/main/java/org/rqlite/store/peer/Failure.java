@@ -3,14 +3,20 @@ package org.rqlite.store.peer;
 
 import java.util.Optional;
 import java.util.regex.Pattern;
+import javax.net.ssl.SSLHandshakeException;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.Status;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.NotSslRecordException;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslHandshakeTimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /// Makes of what gRPC says about a call that failed what is certain about it.
 final class Failure {
     // "HTTP/", in hexadecimal
     private static final String HTTP = "485454502f";
+    private static final String TLS_ALERT = "1503";
+    private static final String SAME_TLS =
+            ": give all nodes -node-cert and -node-key or none, or switch by -node-tls-mode";
     private static final Pattern FIRST_BYTES = Pattern.compile("First received frame was not SETTINGS.*: ([0-9a-f]+)");
     private static final Pattern HTTP_ANSWER =
             Pattern.compile("HTTP status code|invalid content-type", Pattern.CASE_INSENSITIVE);
@@ -24,7 +30,7 @@ final class Failure {
             return new PeerException(
                     refusal.get().kind(), address + ": " + refusal.get().text());
         }
-        var stranger = stranger(status);
+        var stranger = sent ? stranger(status) : handshake(status).or(() -> stranger(status));
         if (stranger.isPresent())
             return new PeerException(PeerException.Kind.NOT_A_NODE, address + " " + stranger.get());
         return switch (status.getCode()) {
@@ -45,11 +51,30 @@ final class Failure {
         return new PeerException(PeerException.Kind.UNKNOWN_FATE, address + ": " + text);
     }
 
+    /// Why TLS did not come about.
+    private static Optional<String> handshake(Status status) {
+        @Nullable Throwable cause = status.getCause();
+        for (var depth = 0; cause != null && depth < 8; depth++, cause = cause.getCause()) {
+            if (cause instanceof NotSslRecordException)
+                return Optional.of("speaks no TLS, and this node dials with it" + SAME_TLS);
+            if (cause instanceof SSLHandshakeException && !(cause instanceof SslHandshakeTimeoutException)) {
+                var why = String.valueOf(cause.getMessage());
+                return Optional.of(
+                        why.contains("Received fatal alert")
+                                ? "refuses this node's certificate, its log says why: " + why
+                                : "fails the TLS handshake: " + why);
+            }
+        }
+        return Optional.empty();
+    }
+
     /// What else than a node it is that answers.
     private static Optional<String> stranger(Status status) {
         var texts = texts(status);
         var first = FIRST_BYTES.matcher(texts);
         if (first.find()) {
+            if (first.group(1).startsWith(TLS_ALERT))
+                return Optional.of("wants TLS, and this node dials without" + SAME_TLS);
             return Optional.of(
                     first.group(1).startsWith(HTTP)
                             ? "answers HTTP where the node-to-node port was meant"

@@ -22,6 +22,9 @@ import org.rqlite.api.ResultSink;
 import org.rqlite.api.Served;
 import org.rqlite.api.SinkClosedException;
 import org.rqlite.engine.log.EntryFormatException;
+import org.rqlite.security.Caller;
+import org.rqlite.security.Credentials;
+import org.rqlite.security.PeerSecurity;
 import org.rqlite.store.peer.PeerException.Kind;
 
 /// Calls other nodes at their node-to-node ports. Any thread; connections are kept and made anew as needed.
@@ -30,33 +33,37 @@ public final class PeerClient implements AutoCloseable {
 
     private final Supplier<Greeting> self;
     private final PeerLimits limits;
+    private final Supplier<Credentials> joinAs;
     private final Channels channels;
     private final PeerStreams streams;
 
-    private PeerClient(Supplier<Greeting> self, PeerLimits limits, UnaryOperator<String> route) {
+    private PeerClient(Supplier<Greeting> self, PeerLimits limits, UnaryOperator<String> route, PeerSecurity security) {
         this.self = self;
+        this.joinAs = security.joinAs();
         this.limits = limits;
-        this.channels = new Channels(limits, route);
+        this.channels = new Channels(limits, route, security);
         this.streams = new PeerStreams(self, channels, limits.forwardTimeMax());
     }
 
-    /// A client without connections.
+    /// A client without connections, TLS or a user of its own.
     ///
     /// @param self this node as it stands now; asked for each call, must not block
     /// @param limits of what other nodes can cost
     /// @return closed by the caller
     public static PeerClient open(Supplier<Greeting> self, PeerLimits limits) {
-        return open(self, limits, UnaryOperator.identity());
+        return open(self, limits, UnaryOperator.identity(), PeerSecurity.none());
     }
 
-    /// A client without connections that dials other addresses than it is told: through a proxy, in tests.
+    /// A client without connections yet.
     ///
     /// @param self this node as it stands now; asked for each call, must not block
     /// @param limits of what other nodes can cost
-    /// @param route the address to dial for an address
+    /// @param route the address to dial for an address: a proxy's, in tests
+    /// @param security how it gets in
     /// @return closed by the caller
-    public static PeerClient open(Supplier<Greeting> self, PeerLimits limits, UnaryOperator<String> route) {
-        return new PeerClient(self, limits, route);
+    public static PeerClient open(
+            Supplier<Greeting> self, PeerLimits limits, UnaryOperator<String> route, PeerSecurity security) {
+        return new PeerClient(self, limits, route, security);
     }
 
     /// Asks a node, blocking until it has answered.
@@ -94,7 +101,7 @@ public final class PeerClient implements AutoCloseable {
                     .withDeadlineAfter(shorter(timeout, limits.callTimeMax()).toNanos(), TimeUnit.NANOSECONDS)
                     .withStreamTracerFactory(tracer);
             var call = channels.to(address).newCall(Wire.ASK, options);
-            call.start(new Asked(address, tracer, heard), headers());
+            call.start(new Asked(address, tracer, heard), Wire.headers(self.get(), caller(question)));
             call.request(2); // to notice a second answer
             call.sendMessage(MessageCodec.encode(question));
             call.halfClose();
@@ -113,7 +120,7 @@ public final class PeerClient implements AutoCloseable {
     /// @return as by [#asking]
     public CompletableFuture<Heard> askingOnStream(String address, Question question, Duration timeout) {
         try {
-            var stream = streams.to(address);
+            var stream = streams.to(address, caller(question));
             var frame = new Sent(Frame.ASK, MessageCodec.encode(question));
             stream.send(frame, timeout);
             return frame.reply().thenCompose(reply -> heard(address, stream, reply));
@@ -157,7 +164,7 @@ public final class PeerClient implements AutoCloseable {
 
     private Served forwardOnStream(String address, byte[] message, ResultSink results, Duration longest)
             throws PeerException {
-        var stream = streams.to(address);
+        var stream = streams.to(address, client());
         var frame = new Sent(Frame.RUN, message);
         stream.send(frame, longest);
         return switch (await(address, stream, frame)) {
@@ -310,9 +317,18 @@ public final class PeerClient implements AutoCloseable {
     }
 
     private Metadata headers() {
-        var headers = new Metadata();
-        headers.put(Wire.GREETING, GreetingCodec.encode(self.get()));
-        return headers;
+        return Wire.headers(self.get(), client());
+    }
+
+    /// Data is asked for in the name of a client alone, never in this node's.
+    private static Caller client() {
+        return Caller.CURRENT.orElse(Credentials.ANONYMOUS);
+    }
+
+    /// A password goes only where it is needed.
+    private Caller caller(Question question) {
+        if (AuthorizedHandler.permissions(question).isEmpty()) return Credentials.ANONYMOUS;
+        return Caller.CURRENT.orElse(joinAs.get());
     }
 
     private static Duration shorter(Duration one, Duration other) {

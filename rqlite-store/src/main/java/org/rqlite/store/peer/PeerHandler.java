@@ -20,6 +20,16 @@ public interface PeerHandler {
     /// @return with protocol [Greeting#PROTOCOL]
     Greeting greeting();
 
+    /// Whether a node is a member of this one's cluster, with the data folder that it has now.
+    default boolean isMember(Greeting node) {
+        return false;
+    }
+
+    /// Whether a node of this id votes in this one's cluster.
+    default boolean isVoter(Greeting node) {
+        return false;
+    }
+
     /// Answers a question.
     ///
     /// @param from who asks; of this node's cluster or of none, but for [Question.Meta]

@@ -2,11 +2,14 @@
 package org.rqlite.store.peer;
 
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import org.apache.ratis.thirdparty.io.grpc.Grpc;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerCallExecutorSupplier;
@@ -14,6 +17,9 @@ import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.jspecify.annotations.Nullable;
 import org.rqlite.api.DatabaseException;
+import org.rqlite.security.Caller;
+import org.rqlite.security.PeerSecurity;
+import org.rqlite.store.tls.TlsPort;
 
 /// The service that a node offers to other nodes, on the gRPC server that Ratis runs (A9).
 public final class PeerService implements AutoCloseable {
@@ -25,8 +31,10 @@ public final class PeerService implements AutoCloseable {
     private final PeerHandler handler;
     private final PeerLimits limits;
     private final Allowance allowance;
+    private final PeerSecurity security;
 
-    private PeerService(PeerHandler handler, PeerLimits limits) {
+    private PeerService(PeerHandler handler, PeerLimits limits, PeerSecurity security) {
+        this.security = security;
         this.handler = handler;
         this.limits = limits;
         this.allowance = new Allowance(limits);
@@ -36,15 +44,17 @@ public final class PeerService implements AutoCloseable {
     ///
     /// @param handler does what is asked for
     /// @param limits of what strangers can cost
+    /// @param security who is let in, and may do what
     /// @return not yet served
-    public static PeerService of(PeerHandler handler, PeerLimits limits) {
-        return new PeerService(handler, limits);
+    public static PeerService of(PeerHandler handler, PeerLimits limits, PeerSecurity security) {
+        return new PeerService(handler, limits, security);
     }
 
     /// Adds the service and its limits to a server that is being built. Once.
     ///
     /// @param builder of the server
     public void install(NettyServerBuilder builder) {
+        security.tls().ifPresent(tls -> builder.protocolNegotiator(new TlsPort(tls, security.mode())));
         builder.addService(ServerServiceDefinition.builder(NAME)
                         .addMethod(Wire.ASK, this::ask)
                         .addMethod(Wire.FORWARD, this::forward)
@@ -75,7 +85,7 @@ public final class PeerService implements AutoCloseable {
             var self = handler.greeting();
             var refusal = CallCheck.otherCluster(from, self);
             if (refusal.isPresent() && !(question instanceof Question.Meta)) return refusal;
-            var answer = MessageCodec.encode(handler.answer(from, question));
+            var answer = MessageCodec.encode(handler(call, headers).answer(from, question));
             var head = new Metadata();
             head.put(Wire.GREETING, GreetingCodec.encode(handler.greeting())); // it may have changed meanwhile
             out.head(head);
@@ -91,7 +101,7 @@ public final class PeerService implements AutoCloseable {
             var request = ForwardCodec.decode(message);
             var results = new ResultPieces(limits.pieceBytes(), out::send);
             try {
-                results.served(handler.run(from, request, results));
+                results.served(handler(call, headers).run(from, request, results));
             } catch (DatabaseException e) {
                 results.drop();
                 results.fault(e);
@@ -127,7 +137,7 @@ public final class PeerService implements AutoCloseable {
             var backup = BackupCodec.decode(message);
             var pieces = new BackupPieces(out::send);
             try {
-                handler.backup(from, backup, pieces);
+                handler(call, headers).backup(from, backup, pieces);
                 pieces.end();
             } catch (DatabaseException e) {
                 pieces.fault(e);
@@ -144,7 +154,8 @@ public final class PeerService implements AutoCloseable {
             case CallCheck.Admitted(var from) -> {
                 var refusal = CallCheck.otherCluster(from, self);
                 if (refusal.isPresent()) yield refuse(call, refusal.get());
-                yield new UploadCall(call, allowance, file -> handler.load(from, file));
+                yield new UploadCall(
+                        call, allowance, file -> handler(call, headers).load(from, file));
             }
         };
     }
@@ -156,7 +167,8 @@ public final class PeerService implements AutoCloseable {
             case CallCheck.Refused(var refusal) -> refuse(call, refusal);
             case CallCheck.Admitted(var from) -> {
                 var id = UUID.randomUUID();
-                var stream = new ServedStream(call, handler, allowance, from, id, () -> allowance.forget(id));
+                var stream =
+                        new ServedStream(call, handler(call, headers), allowance, from, id, () -> allowance.forget(id));
                 var refusal = CallCheck.otherCluster(from, self).or(() -> allowance.keep(id, stream));
                 if (refusal.isPresent()) yield refuse(call, refusal.get());
                 stream.begin(self);
@@ -176,6 +188,14 @@ public final class PeerService implements AutoCloseable {
             request.get().fetchedBy(out);
             return Optional.empty();
         });
+    }
+
+    private PeerHandler handler(ServerCall<?, ?> call, Metadata headers) {
+        if (!security.authorizer().isEnabled()) return handler;
+        var caller = Caller.of(Objects.requireNonNullElse(headers.get(Wire.CALLER), ""));
+        var socket =
+                (InetSocketAddress) Objects.requireNonNull(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR));
+        return new AuthorizedHandler(handler, security.authorizer(), caller, socket.getAddress());
     }
 
     private interface Served {

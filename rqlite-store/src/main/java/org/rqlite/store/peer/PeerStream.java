@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.rqlite.engine.log.ByteReader;
 import org.rqlite.engine.log.ByteWriter;
 import org.rqlite.engine.log.EntryFormatException;
+import org.rqlite.security.Caller;
 import org.rqlite.store.peer.PeerException.Kind;
 import org.rqlite.store.wait.Deadlines;
 
@@ -78,13 +79,17 @@ final class PeerStream extends ClientCall.Listener<byte[]> {
     /// Calls a node; the stream may be used at once.
     ///
     /// @param longest time of the call; half of it is used, so that no frame meets its end
+    /// @param caller in whose name all its frames go
     static PeerStream open(
-            String address, ManagedChannel channel, Greeting self, Duration longest, Deadlines deadlines) {
+            String address,
+            Caller caller,
+            ManagedChannel channel,
+            Greeting self,
+            Duration longest,
+            Deadlines deadlines) {
         var options = CallOptions.DEFAULT.withDeadlineAfter(longest.toNanos(), TimeUnit.NANOSECONDS);
         var stream = new PeerStream(address, self, channel, channel.newCall(Wire.STREAM, options), longest, deadlines);
-        var headers = new Metadata();
-        headers.put(Wire.GREETING, GreetingCodec.encode(self));
-        stream.call.start(stream, headers);
+        stream.call.start(stream, Wire.headers(self, caller));
         stream.call.request(AHEAD);
         return stream;
     }

@@ -10,6 +10,8 @@ import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor.MethodType;
 import org.apache.ratis.thirdparty.io.grpc.Status;
+import org.rqlite.security.Caller;
+import org.rqlite.security.Credentials;
 
 /// The methods and headers of the service, as gRPC needs them.
 final class Wire {
@@ -44,7 +46,18 @@ final class Wire {
     /// Why nothing was done, a [Refusal].
     static final Metadata.Key<byte[]> REFUSAL = Metadata.Key.of("rqlite-refusal-bin", Metadata.BINARY_BYTE_MARSHALLER);
 
+    /// In whose name a call is made, a [Caller]; absent for nobody.
+    static final Metadata.Key<String> CALLER = Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
+
     private Wire() {}
+
+    /// The head of a call.
+    static Metadata headers(Greeting self, Caller caller) {
+        var headers = new Metadata();
+        headers.put(GREETING, GreetingCodec.encode(self));
+        if (!caller.equals(Credentials.ANONYMOUS)) headers.put(CALLER, caller.header());
+        return headers;
+    }
 
     private static MethodDescriptor<byte[], byte[]> method(String name, MethodType type) {
         return MethodDescriptor.<byte[], byte[]>newBuilder()

@@ -3,19 +3,29 @@ package org.rqlite.store.raft;
 
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.grpc.GrpcConfigKeys;
+import org.apache.ratis.grpc.GrpcFactory;
+import org.apache.ratis.grpc.server.GrpcServices;
+import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.rpc.RpcFactory;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.leader.LogAppender;
+import org.rqlite.store.tls.TlsDialing;
 
-/// Ratis's gRPC transport with appenders of ours. Ratis makes it itself, by its class name in the settings.
+/// Ratis's gRPC transport with our appenders and our TLS. Ratis makes it itself, by its class name in the settings.
 final class AppenderRpc implements RpcType {
     private static final String TYPE = "raft.rpc.type";
+    private static final String PARTS = "rqlite.parts";
 
     /// For Ratis alone.
     AppenderRpc() {}
 
     /// Names it in the settings, and lets Ratis, and nobody else, make it.
-    static void install(RaftProperties properties) {
+    static void install(RaftProperties properties, Parameters parameters, GroupServer.Parts parts) {
+        parameters.put(PARTS, parts, GroupServer.Parts.class);
         AppenderRpc.class.getModule().addOpens(AppenderRpc.class.getPackageName(), RaftServer.class.getModule());
         properties.set(TYPE, AppenderRpc.class.getName());
     }
@@ -27,6 +37,21 @@ final class AppenderRpc implements RpcType {
 
     @Override
     public RpcFactory newFactory(Parameters parameters) {
-        return Appenders.factory(parameters);
+        var parts = parameters.get(PARTS, GroupServer.Parts.class);
+        return new GrpcFactory(parameters) {
+            @Override
+            public LogAppender newLogAppender(RaftServer.Division server, LeaderState state, FollowerInfo follower) {
+                return parts.appenders().of(server, state, follower);
+            }
+
+            @Override
+            public GrpcServices newRaftServerRpc(RaftServer server) {
+                var builder = GrpcServicesImpl.newBuilder()
+                        .setServer(server)
+                        .setCustomizer(GrpcConfigKeys.Server.servicesCustomizer(parameters));
+                parts.tls().map(TlsDialing::new).ifPresent(builder::setServerSslContextForClient);
+                return builder.build();
+            }
+        };
     }
 }

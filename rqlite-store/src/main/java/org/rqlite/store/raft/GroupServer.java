@@ -23,6 +23,7 @@ import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.util.ExitUtils;
 import org.apache.ratis.util.LifeCycle;
+import org.rqlite.security.Tls;
 import org.rqlite.store.disk.ForcedFile;
 import org.rqlite.store.disk.LogFolder;
 import org.rqlite.store.disk.NewcomerMark;
@@ -61,6 +62,7 @@ final class GroupServer implements AutoCloseable {
     /// @param service served beside the log
     /// @param appenders of this node when it leads
     /// @param clean last entry in the main database file
+    /// @param tls with which other nodes are dialed
     record Parts(
             ClientId self,
             StateMachine.Registry machines,
@@ -68,7 +70,8 @@ final class GroupServer implements AutoCloseable {
             RaftCallFilter filter,
             NodeService service,
             Appenders appenders,
-            LongSupplier clean) {}
+            LongSupplier clean,
+            Optional<Tls> tls) {}
 
     /// Opens the port, and the group if the folder has it.
     ///
@@ -81,7 +84,7 @@ final class GroupServer implements AutoCloseable {
             RaftSettings.firstElection(properties, new ConfigurationFile(log).isOfALoneVoter());
         }
         var parameters = new Parameters();
-        parts.appenders().install(properties, parameters);
+        AppenderRpc.install(properties, parameters, parts);
         GrpcConfigKeys.Server.setServicesCustomizer(parameters, (builder, _) -> {
             builder.intercept(parts.filter());
             parts.service().install(builder);

@@ -168,10 +168,14 @@ final class PeerResolver extends NameResolverProvider implements AutoCloseable {
 
         private void tell(List<InetSocketAddress> sockets) {
             var config = parser.parseServiceConfig(Map.of());
+            // a channel keeps its first authority, but a certificate must name where the node is now
+            var host = Attributes.newBuilder()
+                    .set(EquivalentAddressGroup.ATTR_AUTHORITY_OVERRIDE, getServiceAuthority())
+                    .build();
             Objects.requireNonNull(listener)
                     .onResult(ResolutionResult.newBuilder()
                             .setAddressesOrError(
-                                    StatusOr.fromValue(List.of(new EquivalentAddressGroup(List.copyOf(sockets)))))
+                                    StatusOr.fromValue(List.of(new EquivalentAddressGroup(List.copyOf(sockets), host))))
                             .setServiceConfig(config)
                             .setAttributes(Attributes.newBuilder()
                                     .set(

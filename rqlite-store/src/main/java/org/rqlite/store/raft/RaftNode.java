@@ -19,6 +19,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.jspecify.annotations.Nullable;
 import org.rqlite.api.Halt;
 import org.rqlite.engine.log.Entry;
+import org.rqlite.security.Tls;
 import org.rqlite.store.apply.Applied;
 import org.rqlite.store.apply.AppliedDatabase;
 import org.rqlite.store.apply.EntryApplier;
@@ -120,9 +121,15 @@ public final class RaftNode implements AutoCloseable {
     /// @param service served at the port beside the log
     /// @param addressOf `host:port` of a node by its id, asked at each connection, from any thread
     /// @param fetcher pulls a snapshot
-    public record Peers(NodeService service, Function<String, Optional<String>> addressOf, SnapshotFetcher fetcher) {
+    /// @param tls with which they are dialed
+    public record Peers(
+            NodeService service,
+            Function<String, Optional<String>> addressOf,
+            SnapshotFetcher fetcher,
+            Optional<Tls> tls) {
         /// A node that knows no other.
-        public static final Peers NONE = new Peers(NodeService.NONE, _ -> Optional.empty(), SnapshotFetcher.NONE);
+        public static final Peers NONE =
+                new Peers(NodeService.NONE, _ -> Optional.empty(), SnapshotFetcher.NONE, Optional.empty());
     }
 
     /// Starts the node: opens its port, and its group if the folder has one.
@@ -392,7 +399,8 @@ public final class RaftNode implements AutoCloseable {
                             new RaftCallFilter(this::votes, catchUp::heard),
                             parts.peers().service(),
                             appenders,
-                            () -> apply.clean().index()),
+                            () -> apply.clean().index(),
+                            parts.peers().tls()),
                     config);
         } catch (IOException | RuntimeException e) {
             resolver.close();

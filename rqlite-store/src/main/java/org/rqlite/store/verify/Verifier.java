@@ -14,6 +14,7 @@ import org.rqlite.api.DatabaseException;
 import org.rqlite.api.Halt;
 import org.rqlite.api.LeaderNotFoundException;
 import org.rqlite.api.OverloadedException;
+import org.rqlite.api.RefusedException;
 import org.rqlite.api.Verification;
 import org.rqlite.engine.log.ReplicatedRecord.Member;
 import org.rqlite.engine.sqlite.ContentPiece;
@@ -161,6 +162,8 @@ public final class Verifier implements Verification {
                     .answer()) {
                 case Answer.Verified(var report) -> Optional.of(report);
                 case Answer.Done _ -> Optional.empty();
+                case Answer.Refused(var reason)
+                when reason.equals(RefusedException.UNAUTHORIZED) -> throw new RefusedException(reason);
                 default -> throw new LeaderNotFoundException();
             };
         } catch (PeerException e) {

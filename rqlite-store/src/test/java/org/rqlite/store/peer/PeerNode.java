@@ -23,6 +23,7 @@ import org.rqlite.api.Request;
 import org.rqlite.api.ResultSink;
 import org.rqlite.api.Served;
 import org.rqlite.engine.log.ReplicatedRecord.Member;
+import org.rqlite.security.PeerSecurity;
 import org.rqlite.store.disk.HeldSnapshot;
 
 /// A node's port with nothing behind it but what a test sets: the real service on a real server.
@@ -68,7 +69,7 @@ public final class PeerNode implements AutoCloseable {
     private final Server server;
 
     private PeerNode(PeerLimits limits, InetSocketAddress at) throws IOException {
-        service = PeerService.of(new Handler(), limits);
+        service = PeerService.of(new Handler(), limits, PeerSecurity.none());
         var builder = NettyServerBuilder.forAddress(at);
         service.install(builder);
         server = builder.build().start();

@@ -26,6 +26,7 @@ import org.rqlite.api.ReadPolicy;
 import org.rqlite.api.Request;
 import org.rqlite.api.Served;
 import org.rqlite.api.Statement;
+import org.rqlite.security.PeerSecurity;
 import org.rqlite.store.peer.PeerException.Kind;
 import org.rqlite.store.wait.Polling;
 import org.rqlite.testkit.Ports;
@@ -238,7 +239,7 @@ class PeerStreamTest {
 
     @Test
     void resultsOfSomebodyElsesStreamAreNotHandedOut() throws Exception {
-        var channels = new Channels(PeerLimits.DEFAULT, address -> address);
+        var channels = new Channels(PeerLimits.DEFAULT, address -> address, PeerSecurity.none());
         try (var node = PeerNode.start();
                 channels) {
             var headers = new org.apache.ratis.thirdparty.io.grpc.Metadata();

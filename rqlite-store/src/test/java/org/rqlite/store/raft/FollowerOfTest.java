@@ -57,7 +57,8 @@ final class FollowerOfTest implements AutoCloseable {
                         new RaftCallFilter(Optional::empty, (_, _) -> {}),
                         NodeService.NONE,
                         new Appenders(Duration.ofSeconds(1)),
-                        () -> -1),
+                        () -> -1,
+                        Optional.empty()),
                 config);
         call = GrpcCall.to("127.0.0.1:" + port);
     }

@@ -19,6 +19,7 @@ import org.rqlite.api.Request;
 import org.rqlite.api.ResultSink;
 import org.rqlite.api.Served;
 import org.rqlite.engine.log.ReplicatedRecord.Member;
+import org.rqlite.security.PeerSecurity;
 import org.rqlite.store.disk.HeldSnapshot;
 import org.rqlite.store.peer.Answer;
 import org.rqlite.store.peer.Greeting;
@@ -44,7 +45,7 @@ public final class OtherNode implements PeerHandler, AutoCloseable {
         return new Served(9);
     };
     public volatile Answer answer = new Answer.ReadIndexIs(41);
-    private final PeerService service = PeerService.of(this, PeerLimits.DEFAULT);
+    private final PeerService service = PeerService.of(this, PeerLimits.DEFAULT, PeerSecurity.none());
     private final Server server;
 
     public OtherNode() throws IOException {

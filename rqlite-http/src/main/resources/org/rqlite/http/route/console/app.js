@@ -31,13 +31,20 @@ function shown(result) {
   return element("p", `${result.rows_affected || 0} rows changed`);
 }
 
+// By the origin: a browser refuses relative addresses on a page whose own address holds a password.
+async function ask(path, options) {
+  const answer = await fetch(location.origin + path, options);
+  if (answer.status === 401) throw new Error(`this user has no permission for ${path.split("?")[0]}`);
+  return answer;
+}
+
 async function run(event) {
   event.preventDefault();
   const out = byId("results");
   const options = new URLSearchParams({ level: byId("level").value });
   if (byId("transaction").checked) options.set("transaction", "");
   try {
-    const answer = await fetch(`/db/request?${options}`, {
+    const answer = await ask(`/db/request?${options}`, {
       method: "POST",
       headers: { "Content-Type": "application/json" },
       body: JSON.stringify([byId("sql").value]),
@@ -53,7 +60,7 @@ async function run(event) {
 
 async function page(path) {
   try {
-    const answer = await fetch(`${path}?pretty`);
+    const answer = await ask(`${path}?pretty`);
     byId("page").textContent = await answer.text();
   } catch (e) {
     byId("page").textContent = e.message;

@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.rqlite.http.route;
+
+import io.helidon.http.Status;
+import java.util.Collections;
+import java.util.Set;
+import org.rqlite.api.DatabaseException;
+import org.rqlite.api.OverloadedException;
+import org.rqlite.api.RefusedException;
+import org.rqlite.api.metrics.Counter;
+import org.rqlite.api.metrics.Metric;
+import org.rqlite.api.metrics.Metrics;
+import org.rqlite.http.params.RequestFault;
+import org.rqlite.security.Authorizer;
+import org.rqlite.security.Credentials;
+import org.rqlite.security.Permission;
+
+/// Which permission each endpoint asks for. A request is judged by its head alone (H13).
+final class Access {
+    private static final int UNAUTHORIZED = 401;
+    private static final Set<Endpoint> OF_JSON = Set.of(
+            Endpoint.EXECUTE,
+            Endpoint.QUERY,
+            Endpoint.REQUEST,
+            Endpoint.SQL,
+            Endpoint.STATUS,
+            Endpoint.NODES,
+            Endpoint.LEADER,
+            Endpoint.VARIABLES,
+            Endpoint.VERIFY,
+            Endpoint.OPENAPI);
+
+    private final Authorizer authorizer;
+    private final Counter allowed;
+    private final Counter refused;
+
+    Access(Authorizer authorizer, Metrics metrics) {
+        var judged = Metric.of("rqlite_http_auth_total", "Requests that need a permission.");
+        this.authorizer = authorizer;
+        this.allowed = metrics.counter(judged.with("outcome", "ok").inRqlite("http.auth_ok"));
+        this.refused = metrics.counter(judged.with("outcome", "fail").inRqlite("http.auth_fail"));
+    }
+
+    /// Whether a request is to be served; if not, it has been answered.
+    boolean admits(Exchange exchange, Endpoint endpoint, Credentials credentials) {
+        if (suffice(Set.of(), endpoint, exchange)) return true;
+        if (allows(exchange, endpoint, credentials)) {
+            allowed.increment();
+            return true;
+        }
+        refused.increment();
+        if (OF_JSON.contains(endpoint)) exchange.header(CommonHeaders.JSON);
+        if (endpoint == Endpoint.LICENSES) exchange.header(CommonHeaders.TEXT);
+        exchange.empty(Status.UNAUTHORIZED_401);
+        return false;
+    }
+
+    private boolean allows(Exchange exchange, Endpoint endpoint, Credentials credentials) {
+        try {
+            return !authorizer.isEnabled()
+                    || authorizer.allows(
+                            credentials, exchange.clientAddress(), granted -> suffice(granted, endpoint, exchange));
+        } catch (OverloadedException e) {
+            throw new RequestFault(503, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static boolean suffice(Set<Permission> granted, Endpoint endpoint, Exchange exchange) {
+        return switch (endpoint) {
+            case EXECUTE -> granted.contains(Permission.EXECUTE);
+            case QUERY, SQL -> granted.contains(Permission.QUERY);
+            case REQUEST -> granted.contains(Permission.EXECUTE) && granted.contains(Permission.QUERY);
+            case BACKUP -> granted.contains(Permission.BACKUP);
+            case LOAD, BOOT -> granted.contains(Permission.LOAD);
+            case STATUS -> granted.contains(Permission.STATUS) || asksWhereToJoin(granted, exchange);
+            case NODES, LICENSES, VARIABLES, PROFILE, METRICS, OPENAPI -> granted.contains(Permission.STATUS);
+            case READYZ -> granted.contains(Permission.READY);
+            case REMOVE -> granted.contains(Permission.REMOVE);
+            case LEADER -> granted.contains(Permission.LEADER_OPS);
+            case SNAPSHOT, REAP -> granted.contains(Permission.SNAPSHOT);
+            case VERIFY -> granted.contains(exchange.isPost() ? Permission.SNAPSHOT : Permission.STATUS);
+            case CONSOLE -> granted.contains(Permission.UI);
+            case ROOT, CONSOLE_REDIRECT, OTHER -> true;
+        };
+    }
+
+    // all that a node needs which joins by the URL of this API (A10)
+    private static boolean asksWhereToJoin(Set<Permission> granted, Exchange exchange) {
+        return exchange.parameters().text("key").equals("cluster.addr")
+                && !Collections.disjoint(granted, Permission.JOINING);
+    }
+
+    /// Ends a request with 401 if the fault is that the leader does not allow it.
+    ///
+    /// @param what in rqlite's word
+    static void checkLeader(DatabaseException fault, String what) {
+        if (fault instanceof RefusedException refusal && refusal.isUnauthorized())
+            throw new RequestFault(UNAUTHORIZED, "remote " + what + " not authorized");
+    }
+}
