@@ -3,7 +3,7 @@
 #
 #   docker compose -f packaging/docker/compose.yaml up -d --build
 #
-# Only this machine reaches them: there are no users and no TLS yet.
+# Only this machine reaches them. compose.secure.yaml adds users and TLS.
 x-node: &node
   image: rqlited
   build:

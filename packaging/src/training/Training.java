@@ -9,8 +9,10 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyStore;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -22,6 +24,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
 
 /// Makes the image's AOT cache: starts three nodes of the image, one of them in training, works them over HTTP, ends them
 /// (A17).
@@ -85,6 +90,7 @@ public final class Training {
     private void run() throws Exception {
         var cache = image.resolve("lib/rqlited.aot");
         Files.deleteIfExists(cache);
+        var tls = certificate();
         try {
             for (int i = 0; i < nodes.length; i++) {
                 start(i, i == TRAINED ? "-XX:AOTCacheOutput=" + cache + " " + rehearsal() : BESIDE);
@@ -93,6 +99,7 @@ public final class Training {
                 for (int i = 0; i < nodes.length; i++) if (!ready(i)) return false;
                 return true;
             });
+            shakeHands(tls);
             expect(200, post(TRAINED, "/db/execute", "[\"CREATE TABLE t (id INTEGER PRIMARY KEY, name TEXT, n REAL)\"]"));
             work();
             if (nodes.length > 1) {
@@ -104,6 +111,47 @@ public final class Training {
             System.out.printf("trained with %d requests, cache=%d MB%n", requests.get(), Files.size(cache) >> 20);
         } finally {
             for (var node : nodes) if (node != null) node.destroyForcibly();
+        }
+    }
+
+    /// Makes a certificate for this run alone.
+    ///
+    /// @return of a client that presents and trusts it
+    private SSLContext certificate() throws Exception {
+        var file = scratch.resolve("node.p12");
+        var password = "training".toCharArray();
+        var keytool = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
+                        "-genkeypair", "-keyalg", "EC", "-groupname", "secp256r1", "-alias", "node", "-dname", "CN=node",
+                        "-ext", "san=dns:localhost,ip:127.0.0.1", "-keystore", file.toString(), "-storepass", "training")
+                .redirectErrorStream(true)
+                .start();
+        var said = keytool.inputReader().readAllAsString();
+        if (keytool.waitFor() != 0) throw new IOException("keytool failed: " + said);
+        var store = KeyStore.getInstance(file.toFile(), password);
+        Files.writeString(
+                scratch.resolve("node.pem"),
+                pem("CERTIFICATE", store.getCertificate("node").getEncoded())
+                        + pem("PRIVATE KEY", store.getKey("node", password).getEncoded()));
+        var keys = KeyManagerFactory.getInstance("PKIX");
+        keys.init(store, password);
+        var trust = TrustManagerFactory.getInstance("PKIX");
+        trust.init(store);
+        var context = SSLContext.getInstance("TLS");
+        context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
+        return context;
+    }
+
+    private static String pem(String kind, byte[] bytes) {
+        return "-----BEGIN %s-----\n%s\n-----END %1$s-----\n".formatted(kind, Base64.getMimeEncoder().encodeToString(bytes));
+    }
+
+    /// TLS is a thousand classes. One handshake loads them; the work stays without, as that of most nodes is.
+    private void shakeHands(SSLContext tls) throws IOException {
+        try (var socket = tls.getSocketFactory().createSocket("127.0.0.1", ports[3 + TRAINED])) {
+            socket.setSoTimeout((int) PATIENCE.toMillis());
+            if (socket.getInputStream().read() < 0) throw new IOException("not let in, see " + log(TRAINED));
+            socket.setSoTimeout(0); // or closing waits for the other side
         }
     }
 
@@ -127,6 +175,11 @@ public final class Training {
                 "-raft-heartbeat-timeout", patience,
                 "-raft-election-timeout", patience));
         if (nodes.length > 1) command.addAll(List.of("-bootstrap-expect", "3", "-join", join));
+        if (node == TRAINED) {
+            var pem = scratch.resolve("node.pem").toString();
+            command.addAll(List.of("-node-cert", pem, "-node-key", pem, "-node-ca-cert", pem));
+            command.addAll(List.of("-node-verify-client", "-node-tls-mode", "allow"));
+        }
         command.add(scratch.resolve("data" + node).toString());
         var builder = new ProcessBuilder(command)
                 .redirectErrorStream(true)
