@@ -4,8 +4,6 @@ package org.rqlite.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -14,10 +12,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rqlite.testkit.Ports;
 
 /// The README's sessions in a shell, as written: each command must print what the README shows below it.
 class ReadmeIT {
@@ -43,7 +41,7 @@ class ReadmeIT {
 
     @Test
     void threeNodesFormFromTheBlockThatTheReadmeShows() throws Exception {
-        var ports = "localhost:" + freeTen(); // a digit follows, as in the README
+        var ports = "localhost:" + Ports.freeTen(); // a digit follows, as in the README
         var block = block(CLUSTER, "```sh").replace("localhost:400", ports);
         var steps = steps(CLUSTER);
         assertThat(block).contains("-bootstrap-expect 3 -join " + ports);
@@ -99,26 +97,6 @@ class ReadmeIT {
             }
         }
         return logs.toString();
-    }
-
-    /// The first digits of ten ports of which those with 1 to 6 at the end are free.
-    private static int freeTen() {
-        var random = new Random();
-        while (true) {
-            var ten = random.nextInt(2000, 3200); // below what the kernel gives out
-            if (free(ten)) return ten;
-        }
-    }
-
-    private static boolean free(int ten) {
-        for (var digit = 1; digit <= 6; digit++) {
-            try (var socket = new ServerSocket(10 * ten + digit, 1, InetAddress.getLoopbackAddress())) {
-                assertThat(socket.isBound()).isTrue();
-            } catch (IOException _) {
-                return false;
-            }
-        }
-        return true;
     }
 
     /// The lines of a section, up to the next heading.

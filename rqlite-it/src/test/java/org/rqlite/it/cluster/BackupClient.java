@@ -5,9 +5,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.net.URI;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
@@ -30,9 +28,8 @@ record BackupClient(ClusterNode node) {
     }
 
     private <T> HttpResponse<T> get(String parameters, HttpResponse.BodyHandler<T> body) {
-        var request = HttpRequest.newBuilder(URI.create("http://" + node.place().http() + "/db/backup" + parameters))
-                .timeout(MAX)
-                .build();
+        var request =
+                node.client().request("/db/backup" + parameters).timeout(MAX).build();
         try (var http = HttpClient.newHttpClient()) {
             return http.send(request, body);
         } catch (IOException e) {

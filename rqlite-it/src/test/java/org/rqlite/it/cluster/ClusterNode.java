@@ -46,7 +46,7 @@ public final class ClusterNode {
         this.log = log;
         this.place = place;
         this.flags = List.copyOf(flags);
-        this.client = new SqlClient(place.get().http());
+        this.client = SqlClient.of(place.get().http(), flags);
     }
 
     /// Its number, from 1.
@@ -84,7 +84,7 @@ public final class ClusterNode {
 
     /// Clients speak to somebody else until the next launch.
     void clientsVia(String address) {
-        client = new SqlClient(address);
+        client = SqlClient.of(address, flags);
     }
 
     /// What its JVM is told at each launch, besides what its place needs.
@@ -103,7 +103,7 @@ public final class ClusterNode {
     public void launch(String... more) {
         if (alive()) throw new IllegalStateException(id() + " runs");
         var at = place.get();
-        client = new SqlClient(at.http());
+        client = SqlClient.of(at.http(), flags);
         paused = false;
         var command = new ArrayList<>(at.prefix());
         command.addAll(List.of(launcher.toString(), "-node-id", id()));

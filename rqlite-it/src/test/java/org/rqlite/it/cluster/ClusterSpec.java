@@ -47,8 +47,12 @@ public record ClusterSpec(int size, Optional<Family> hosts, int diskMegabytes, b
 
     /// With more flags.
     public ClusterSpec with(String... more) {
+        return with(List.of(more));
+    }
+
+    public ClusterSpec with(List<String> more) {
         var all = new ArrayList<>(flags);
-        all.addAll(List.of(more));
+        all.addAll(more);
         return new ClusterSpec(size, hosts, diskMegabytes, clocks, all);
     }
 

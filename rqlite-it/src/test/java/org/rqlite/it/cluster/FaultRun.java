@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.it.cluster;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -36,6 +38,14 @@ final class FaultRun {
     static void run(String name, TestCluster cluster, int faults) {
         var seed = Long.getLong("rqlite.seed", System.nanoTime());
         new FaultRun(cluster, seed).run(name, faults);
+    }
+
+    /// The flags for users and mutual TLS, with `-Drqlite.transport=MUTUAL`; else none.
+    static List<String> locks(Path folder) throws IOException {
+        var transport = Locks.Transport.valueOf(System.getProperty("rqlite.transport", "PLAIN"));
+        return transport == Locks.Transport.PLAIN
+                ? List.of()
+                : Locks.make(folder).anywhere(transport);
     }
 
     private void run(String name, int faults) {

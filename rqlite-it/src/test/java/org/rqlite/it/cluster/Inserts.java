@@ -73,6 +73,11 @@ final class Inserts implements AutoCloseable {
                 () -> acknowledged.size() >= enough);
     }
 
+    /// How many were not acknowledged; once the clients have ended.
+    long failed() {
+        return keys.get() - acknowledged.size();
+    }
+
     int acknowledged() {
         return acknowledged.size();
     }

@@ -10,11 +10,13 @@ import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.rqlite.security.Credentials;
 
 /// A client of one node's HTTP API that tells apart what was done, what certainly was not, and what nobody knows.
 public final class SqlClient {
@@ -25,16 +27,37 @@ public final class SqlClient {
     private static final Set<String> REFUSALS = Set.of(
             "not leader", "leader not found", "store not ready", "store not open", "stale read", "Service Unavailable");
 
-    private final HttpClient http = HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .followRedirects(HttpClient.Redirect.NORMAL)
-            .connectTimeout(CONNECT_MAX)
-            .build();
+    private final HttpClient http;
     private final String api;
+    private final Credentials user;
 
+    private SqlClient(HttpClient http, String api, Credentials user) {
+        this.http = http;
+        this.api = api;
+        this.user = user;
+    }
+
+    /// A client of a node.
+    ///
     /// @param address `host:port`
-    SqlClient(String address) {
-        this.api = "http://" + address;
+    /// @param flags of the node: with those of [Locks] it speaks HTTPS, and is `admin`
+    public static SqlClient of(String address, List<String> flags) {
+        var http = HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1)
+                .followRedirects(HttpClient.Redirect.NORMAL)
+                .connectTimeout(CONNECT_MAX);
+        var secure = flags.contains("-http-cert");
+        // connecting includes the handshake
+        if (secure)
+            http.connectTimeout(ANSWER_MAX)
+                    .sslContext(Locks.trusting(Path.of(flags.get(flags.indexOf("-http-ca-cert") + 1))));
+        var client = new SqlClient(http.build(), (secure ? "https://" : "http://") + address, Credentials.ANONYMOUS);
+        return flags.contains("-auth") ? client.as("admin", Locks.PASSWORD) : client;
+    }
+
+    /// The same as another user.
+    public SqlClient as(String name, String password) {
+        return new SqlClient(http, api, new Credentials(name, password));
     }
 
     /// Writes.
@@ -72,15 +95,31 @@ public final class SqlClient {
         return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
 
+    HttpRequest.Builder request(String path) {
+        var request = HttpRequest.newBuilder(URI.create(api + path)).timeout(ANSWER_MAX);
+        return user.isAnonymous() ? request : request.header("Authorization", user.header());
+    }
+
+    /// The status of an answer, a blank, and its body.
+    ///
+    /// @param line method and path
+    String told(String line, HttpRequest.BodyPublisher body) {
+        var words = line.split(" ", 2);
+        var answer = ask(request(words[1]).method(words[0], body).build())
+                .orElseThrow(() -> new AssertionError("no answer to " + line));
+        return answer.statusCode() + " " + answer.body().strip();
+    }
+
+    String told(String line, String body) {
+        return told(line, HttpRequest.BodyPublishers.ofString(body));
+    }
+
     HttpRequest get(String path) {
-        return HttpRequest.newBuilder(URI.create(api + path))
-                .timeout(ANSWER_MAX)
-                .build();
+        return request(path).build();
     }
 
     HttpRequest post(String path, String json) {
-        return HttpRequest.newBuilder(URI.create(api + path))
-                .timeout(ANSWER_MAX)
+        return request(path)
                 .header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofString(json))
                 .build();

@@ -3,6 +3,8 @@ package org.rqlite.it.container;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -10,6 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rqlite.it.Eventually;
+import org.rqlite.it.guide.SecurityGuide;
 
 /// `packaging/docker/compose.yaml`, brought up by Compose itself.
 class ComposeIT {
@@ -38,7 +41,29 @@ class ComposeIT {
             awaitReady(engine);
             assertThat(curl(engine, "localhost:4005/db/query?q=SELECT%20count(*)%20FROM%20foo"))
                     .contains("\"values\":[[0]]");
+
+            lock(engine, Files.createDirectory(folder.resolve("docker")));
         }
+    }
+
+    /// With the folder of the same name it is the same project, and keeps its volumes.
+    private static void lock(ContainerEngine engine, Path home) throws IOException {
+        SecurityGuide.makeSecrets(home);
+        assertThat(engine.beside("chown", "-R", "1000", home.resolve("secrets").toString())
+                        .status())
+                .isZero();
+        var secure = FILE.resolveSibling("compose.secure.yaml").toString();
+        engine.compose(FILE, "--file", secure, "--project-directory", home.toString(), "up", "--detach", "--no-build");
+
+        var url = "https://localhost:4005/db/query?q=SELECT%20count(*)%20FROM%20foo";
+        var authority = home.resolve("ca.crt").toString();
+        var user = "-uapp:" + Files.readString(home.resolve("app-password")).strip();
+        Eventually.await(
+                READY_MAX,
+                () -> engine.run("ps", "--all"),
+                () -> curl(engine, url, "--cacert", authority, user).contains("[[0]]"));
+        assertThat(curl(engine, url, "--cacert", authority, "-w%{http_code}")).isEqualTo("401");
+        engine.run("exec", engine.run("ps", "--quiet", "--filter", "name=rqlite-3"), "/bin/healthy");
     }
 
     private static void awaitReady(ContainerEngine engine) {

@@ -60,6 +60,19 @@ class DebianGuideIT {
                     () -> debian.run("journalctl --no-pager -n 100"),
                     () -> curl(debian, "localhost:4001/readyz").contains("waiting for 2 of 3 nodes, known=[1]"));
 
+            var secrets = Files.createDirectory(debian.root().resolve("root/locks"));
+            SecurityGuide.makeSecrets(secrets);
+            debian.run("cd ~/locks; sudo() { \"$@\"; }\n" + SecurityGuide.block(SecurityGuide.PAGE, "systemd"));
+            Eventually.await(
+                    READY_MAX,
+                    () -> debian.run("journalctl --no-pager -n 100"),
+                    () -> curl(
+                                    debian,
+                                    "--cacert",
+                                    secrets.resolve("ca.crt").toString(),
+                                    "https://localhost:4001/readyz")
+                            .contains("waiting for 2 of 3 nodes, known=[1]"));
+
             debian.run("dpkg --purge rqlited");
             assertThat(debian.run("ls -d /var/lib/rqlited* /usr/bin/rqlited 2>/dev/null || true"))
                     .as("the data stays, the program does not")

@@ -47,7 +47,7 @@ final class Guide {
         return blocks;
     }
 
-    private static List<String> lines(String document) {
+    static List<String> lines(String document) {
         try {
             return Files.readAllLines(DOCS.resolve(document));
         } catch (IOException e) {

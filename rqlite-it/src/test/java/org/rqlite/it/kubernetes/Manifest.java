@@ -23,7 +23,10 @@ record Manifest(String place, Object value) {
     /// All of the folder.
     static List<Manifest> all() throws IOException {
         try (var files = Files.list(FOLDER)) {
-            return files.sorted().map(Manifest::read).toList();
+            return files.filter(Files::isRegularFile)
+                    .sorted()
+                    .map(Manifest::read)
+                    .toList();
         }
     }
 
@@ -50,7 +53,7 @@ record Manifest(String place, Object value) {
         return pod().at("containers").list().getFirst();
     }
 
-    private static Manifest read(Path file) {
+    static Manifest read(Path file) {
         var yaml = new Yaml(new SafeConstructor(new LoaderOptions()));
         try (var text = Files.newBufferedReader(file)) {
             return new Manifest(String.valueOf(file.getFileName()), yaml.load(text));

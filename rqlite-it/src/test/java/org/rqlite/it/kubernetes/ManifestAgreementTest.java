@@ -13,10 +13,28 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.rqlite.it.cluster.Locks;
 
 /// Whether the manifests fit each other and the container image.
 class ManifestAgreementTest {
     private static final Path DOCKER = Manifest.FOLDER.resolveSibling("docker");
+
+    @Test
+    void thePatchForUsersAndTlsAddsTheFlagsWithWhichComposeIsTested() throws Exception {
+        var pod = Manifest.read(Manifest.FOLDER.resolve("patches/secure.yaml")).at("spec", "template", "spec");
+        var container = pod.at("containers").list().getFirst();
+        var mount = container.at("volumeMounts").list().getFirst();
+        var tested = Manifest.read(DOCKER.resolve("compose.secure.yaml"))
+                .at("x-secure", "command")
+                .words();
+
+        assertThat(container.text("name")).isEqualTo(Manifest.container().text("name"));
+        assertThat(container.at("args").words())
+                .isEqualTo(Locks.all(Manifest.container().at("args").words(), tested.subList(2, tested.size())))
+                .contains("-auth=" + mount.text("mountPath") + "/users.json");
+        assertThat(mount.text("name"))
+                .isEqualTo(pod.at("volumes").list().getFirst().text("name"));
+    }
 
     @Test
     void everySelectorFindsThePods() throws Exception {

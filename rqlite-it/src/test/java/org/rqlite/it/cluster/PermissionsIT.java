@@ -1,0 +1,225 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.rqlite.it.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.rqlite.it.LoadFile;
+import org.rqlite.security.Permission;
+
+/// Users in a cluster that speaks HTTPS.
+class PermissionsIT {
+    private static final String INSERT = "[\"INSERT INTO t VALUES (1)\"]";
+    private static final List<Case> CASES = List.of(
+            new Case("POST /db/execute", INSERT, "execute", "Execute"),
+            new Case(
+                    "POST /db/execute",
+                    "[\"INSERT INTO t VALUES ('" + "x".repeat(20_000) + "')\"]",
+                    "execute",
+                    "Execute"),
+            new Case("POST /db/execute?queue&wait", INSERT, "execute", ""),
+            new Case("GET /db/query?q=SELECT+1", "", "query", "query"),
+            new Case("GET /db/query?q=SELECT+zeroblob(99999)&level=strong", "", "query", "query"),
+            new Case("GET /db/query?q=SELECT+1&level=linearizable", "", "query", ""),
+            new Case("POST /db/request", INSERT, "admin", "Request"),
+            new Case("GET /db/backup?fmt=sql", "", "backup", "backup"),
+            new Case("POST /db/load", "INSERT INTO t VALUES (1);", "load", "load"),
+            new Case("POST /debug/verify?wait", "", "snapshot", "verify"),
+            new Case("GET /debug/verify", "", "status", "verify"),
+            new Case("DELETE /remove", "{\"id\":\"nobody\"}", "remove", "remove node"));
+
+    @TempDir
+    Path folder;
+
+    /// @param user who may, besides `admin`
+    /// @param remote what the leader calls it when it refuses; empty if it is not asked
+    private record Case(String line, String body, String user, String remote) {}
+
+    @Test
+    void eachRequestIsJudgedWhereItArrivesAndByTheLeader() throws Exception {
+        var locks = Locks.make(folder);
+        var file = HttpRequest.BodyPublishers.ofFile(
+                LoadFile.make(folder.resolve("file"), "loaded", 1).file());
+        // the leader stays, however busy the machine is
+        var patient = List.of("-raft-heartbeat-timeout", "10s", "-raft-election-timeout", "10s");
+        try (var cluster = TestCluster.create(ClusterSpec.of(2))) {
+            var leader = cluster.node(1);
+            var follower = cluster.node(2);
+            var copy = Files.copy(locks.users(), folder.resolve("copy.json"));
+            leader.flags(Locks.all(locks.auth(), locks.https(), patient));
+            follower.flags(Locks.all(
+                    locks.https(),
+                    patient,
+                    List.of(
+                            "-auth",
+                            copy.toString(),
+                            "-join",
+                            "https://join:" + Locks.PASSWORD + "@"
+                                    + leader.place().http())));
+            follower.environment(Map.of("RQLITE_JOIN_PASSWORD", Locks.PASSWORD));
+            cluster.nodes().forEach(cluster::restart);
+            assertThat(as(follower, "load").told("POST /db/load", file)).startsWith("200");
+            leader.execute("CREATE TABLE t (a)");
+
+            cluster.nodes().forEach(PermissionsIT::checkEachCaseAndUser);
+            assertThat(leader.query("SELECT count(*) FROM t", ReadLevel.LINEARIZABLE))
+                    .isEqualTo(List.of(List.of("10")));
+            var redirected = follower.client()
+                    .ask(follower.client().get("/db/query?redirect&q=SELECT+1"))
+                    .orElseThrow();
+            assertThat(redirected.uri())
+                    .hasScheme("https")
+                    .hasAuthority(leader.place().http());
+
+            Files.writeString(locks.users(), "[");
+            cluster.eventually(
+                    () -> assertThat(leader.log()).contains("[ERROR] keeping the users read before: " + locks.users()));
+            assertThat(leader.client().told("GET /metrics", "")).contains("rqlite_security_files_broken 1");
+            Files.writeString(locks.users(), Files.readString(copy).replaceAll("\\[\"[a-z-]+\"]", "[]"));
+            cluster.eventually(
+                    () -> assertThat(leader.client().told("GET /status", "")).isEqualTo("401 "));
+            for (var one : CASES) {
+                assertThat(as(follower, one.user).told(one.line, one.body))
+                        .as(one.line)
+                        .doesNotContain("error")
+                        .startsWith(one.remote.isEmpty() ? "200" : "401 remote " + one.remote + " not authorized");
+            }
+            assertThat(follower.client().told("POST /db/load", file)).isEqualTo("401 remote load not authorized");
+            assertThat(follower.client().told("POST /leader?wait", "")).isEqualTo("401 remote stepdown not authorized");
+            assertThat(follower.query("SELECT count(*) FROM t", ReadLevel.LINEARIZABLE))
+                    .as("the queued write alone")
+                    .isEqualTo(List.of(List.of("11")));
+            cluster.nodes().forEach(node -> assertThat(node.log()).doesNotContain(Locks.PASSWORD));
+            for (var page : List.of("/status", "/debug/vars", "/debug/pprof/profile?seconds=1")) {
+                var told = follower.client().told("GET " + page, "");
+                assertThat(told.startsWith("200") && !told.contains(Locks.PASSWORD))
+                        .as(page)
+                        .isTrue();
+            }
+        }
+    }
+
+    private static void checkEachCaseAndUser(ClusterNode node) {
+        for (var one : CASES) {
+            assertThat(as(node, one.user).told(one.line, one.body))
+                    .as("%s at %s", one.line, node)
+                    .startsWith("200")
+                    .doesNotContain("error");
+            for (var other : Permission.values()) {
+                if (!other.word().equals(one.user))
+                    assertThat(as(node, other.word()).told(one.line, one.body))
+                            .as("%s by %s", one.line, other)
+                            .isEqualTo("401 ");
+            }
+        }
+        for (var level : List.of("none", "weak", "linearizable", "strong")) {
+            assertThat(as(node, "query").told("POST /db/query?level=" + level, "[\"DELETE FROM t RETURNING a\"]"))
+                    .contains("error");
+        }
+    }
+
+    @Test
+    void aNodeJoinsAndLeavesAsTheLeadersFileAllows() throws IOException {
+        var locks = Locks.make(folder);
+        var own = Files.writeString(folder.resolve("own.json"), "[{\"username\":\"*\",\"perms\":[\"all\"]}]");
+        try (var cluster = TestCluster.create(ClusterSpec.of(2))) {
+            var leader = cluster.node(1);
+            var other = cluster.node(2);
+            var join = List.of("-auth", own.toString(), "-join", leader.place().advertised());
+            leader.flags(locks.auth());
+            cluster.restart(leader);
+            leader.execute("CREATE TABLE t (a)");
+            other.environment(Map.of("RQLITE_JOIN_PASSWORD", Locks.PASSWORD));
+
+            other.flags(Locks.all(join, List.of("-join-as", "join-read-only", "-join-attempts", "99")));
+            other.launch();
+            cluster.eventually(() ->
+                    assertThat(other.log()).contains("unauthorized: give -join-as a user with the permission join"));
+            other.crash();
+            assertThat(leader.status().members()).isEqualTo(1);
+
+            other.flags(Locks.all(join, List.of("-join-as", "join-read-only", "-raft-non-voter")));
+            cluster.restart(other);
+            assertThat(as(other, "query").told("POST /db/execute?queue&wait", INSERT))
+                    .contains("\"error\":\"unauthorized\"");
+            assertThat(as(other, "execute").told("POST /db/execute?queue&wait", INSERT))
+                    .startsWith("200")
+                    .doesNotContain("error");
+
+            other.crash();
+            var before = other.log().length();
+            other.flags(
+                    Locks.all(join, List.of("-join-as", "remove", "-raft-non-voter", "-raft-cluster-remove-shutdown")));
+            cluster.restart(other);
+            cluster.eventually(() -> assertThat(other.log().substring(before))
+                    .as("a member needs no permission")
+                    .contains("node HTTP API available"));
+            assertThat(other.terminate()).isZero();
+            cluster.eventually(() -> assertThat(leader.status().members()).isEqualTo(1));
+        }
+    }
+
+    @Test
+    void nobodyFoundsAClusterWithoutThePermission() throws IOException {
+        var locks = Locks.make(folder);
+        try (var cluster =
+                TestCluster.create(ClusterSpec.of(2).with(locks.auth()).with("-join-as", "status"))) {
+            cluster.nodes().forEach(ClusterNode::launch);
+
+            for (var node : cluster.nodes()) {
+                cluster.eventually(() -> assertThat(node.log()).contains("unauthorized: give -join-as"));
+                assertThat(node.status().clusterId()).isEmpty();
+            }
+        }
+    }
+
+    @Test
+    void aCertificateIsRenewedWhileSixteenClientsWrite() throws IOException {
+        var locks = Locks.make(folder);
+        try (var cluster =
+                        TestCluster.start(ClusterSpec.of(1).with(locks.auth()).with(locks.https()));
+                var inserts = Inserts.start(cluster, 16, 10)) {
+            var node = cluster.node(1);
+            var renewed = locks.ca().issue("renewed", Locks.HOSTS);
+            inserts.slowDownTo(300);
+            inserts.awaitMore(100);
+
+            Files.write(locks.node().certificate(), Files.readAllBytes(renewed.certificate()));
+            cluster.eventually(
+                    () -> assertThat(node.log()).contains(locks.node().key() + " is not the key"));
+            assertThat(presented(node, locks)).isEqualTo("CN=node");
+            Files.write(locks.node().key(), Files.readAllBytes(renewed.key()));
+            cluster.eventually(() -> assertThat(presented(node, locks)).isEqualTo("CN=renewed"));
+
+            inserts.awaitMore(100);
+            inserts.stopAndCheck();
+            assertThat(inserts.failed()).isZero();
+        }
+    }
+
+    private static String presented(ClusterNode node, Locks locks) {
+        var fresh = SqlClient.of(node.place().http(), locks.https());
+        try {
+            return fresh.ask(fresh.get("/readyz"))
+                    .flatMap(HttpResponse::sslSession)
+                    .orElseThrow()
+                    .getPeerPrincipal()
+                    .getName();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static SqlClient as(ClusterNode node, String user) {
+        return node.client().as(user, Locks.PASSWORD);
+    }
+}
