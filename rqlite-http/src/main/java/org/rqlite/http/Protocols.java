@@ -15,7 +15,7 @@ import org.rqlite.security.Tls;
 /// What a client may speak: HTTP/1.1, or HTTP/2 if ALPN has told it so or it knows beforehand.
 final class Protocols {
     static final int HEADERS_SIZE_MAX = 16 * 1024;
-    private static final int EXCHANGES_MAX = 100; // at a time over one connection of HTTP/2
+    private static final int EXCHANGES_MAX = 300; // over one connection of HTTP/2; its client is told of a third
     private static final int WINDOW_SIZE = 65_535; // what one connection of HTTP/2 may send ahead of what is read
 
     private Protocols() {}

@@ -34,7 +34,9 @@ public final class RawHttp2 implements AutoCloseable {
     /// Likewise.
     public static final int SETTINGS = 4;
 
-    private static final int GO_AWAY = 7;
+    /// Likewise.
+    public static final int GO_AWAY = 7;
+
     private static final int WINDOW_UPDATE = 8;
 
     /// A flag: the last frame of its exchange.
@@ -162,6 +164,16 @@ public final class RawHttp2 implements AutoCloseable {
                 Integer.parseInt(exchange.headers.remove(":status")),
                 exchange.headers,
                 exchange.body.toString(StandardCharsets.UTF_8));
+    }
+
+    /// Waits for a frame of a type, and drops those before it.
+    public ByteBuffer payloadOfNext(int type) throws IOException {
+        while (true) {
+            var lengthAndType = in.readInt();
+            in.skipNBytes(5);
+            var payload = in.readNBytes(lengthAndType >>> 8);
+            if ((lengthAndType & 0xff) == type) return ByteBuffer.wrap(payload);
+        }
     }
 
     private void read() throws IOException {

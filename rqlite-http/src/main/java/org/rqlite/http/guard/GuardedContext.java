@@ -33,7 +33,8 @@ record GuardedContext(
     }
 
     static GuardedContext ofHttp2(ConnectionContext helidon, ExecutorService executor) {
-        return new GuardedContext(helidon, Optional.empty(), helidon.dataReader(), helidon.dataWriter(), executor);
+        return new GuardedContext(
+                helidon, Optional.empty(), helidon.dataReader(), new FrameWriter(helidon.dataWriter()), executor);
     }
 
     @Override

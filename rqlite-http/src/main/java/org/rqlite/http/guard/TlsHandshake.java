@@ -10,6 +10,7 @@ import io.helidon.webserver.ServerConnectionException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Objects;
 import java.util.Optional;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
@@ -33,7 +34,7 @@ final class TlsHandshake {
             if (first != Tls.HANDSHAKE) throw connection.refuse("Client sent an HTTP request to an HTTPS server.");
             var begin = new ByteArrayInputStream(new byte[] {Tls.HANDSHAKE});
             var socket = (SSLSocket) tls.context().getSocketFactory().createSocket(raw, begin, false);
-            socket.setSSLParameters(tls.accepting("h2", "http/1.1"));
+            socket.setSSLParameters(tls.accepting("h2", "http/1.1", "http/1.0"));
             socket.startHandshake();
             connection.secured(socket);
             var secure = TlsSocket.server(socket, plain.childSocketId(), plain.socketId());
@@ -42,7 +43,11 @@ final class TlsHandshake {
                     plain, Optional.empty(), DataReader.create(() -> read(secure)), writer, plain.executor());
         } catch (IOException e) {
             var hungUp = !(e instanceof SSLException) || e.getCause() instanceof IOException;
-            if (!hungUp) tls.refused(raw.getRemoteSocketAddress(), String.valueOf(e.getMessage()));
+            if (!hungUp)
+                tls.refused(
+                        raw.getRemoteSocketAddress(),
+                        String.valueOf(
+                                Objects.requireNonNullElse(e.getCause(), e).getMessage()));
             connection.drain();
             throw new CloseConnectionException("no handshake", e);
         }

@@ -7,6 +7,7 @@ import io.helidon.common.task.InterruptableTask;
 import io.helidon.webserver.CloseConnectionException;
 import io.helidon.webserver.ConnectionContext;
 import io.helidon.webserver.spi.ServerConnection;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
@@ -55,6 +56,8 @@ final class UndecidedConnection implements ServerConnection, InterruptableTask<V
         try {
             var executor = new ExchangeExecutor(guard, connection, protocols.memory(), context.executor());
             serve(protocols.http2().get().connection(GuardedContext.ofHttp2(context, executor)), limit);
+        } catch (UncheckedIOException e) {
+            throw new CloseConnectionException("the client went away", e);
         } finally {
             connection.hungUp();
         }

@@ -3,6 +3,7 @@ package org.rqlite.http.route;
 
 import io.helidon.http.HeaderValues;
 import io.helidon.http.Status;
+import io.helidon.webserver.CloseConnectionException;
 import io.helidon.webserver.http.ErrorHandler;
 import io.helidon.webserver.http.Filter;
 import io.helidon.webserver.http.FilterChain;
@@ -95,6 +96,11 @@ public final class Front implements Filter, ErrorHandler<Throwable> {
             } catch (RequestFault fault) {
                 exchange.error(fault.status(), fault.text());
             }
+        } catch (IllegalStateException e) {
+            // how Helidon tells of the interrupt by which a client of HTTP/2 hangs up
+            if (client.isShared() && e.getCause() instanceof InterruptedException)
+                throw new CloseConnectionException("the client went away", e);
+            throw e;
         }
     }
 

@@ -92,6 +92,34 @@ class Http2GuardTest {
     }
 
     @Test
+    void neverTellsAClientThatAWriteMayBeSentAgainH14() throws IOException {
+        try (var node = Deadline.none();
+                var client = new RawHttp2(node.address())) {
+            var stream = client.request("POST", "/db/execute", json("[\"INSERT\"]"));
+            assertThat(client.answer(stream).status()).isEqualTo(200);
+
+            client.frame(RawHttp2.DATA, 0, 2, NOTHING); // of no exchange
+
+            assertThat(client.payloadOfNext(RawHttp2.GO_AWAY).getInt()).isGreaterThanOrEqualTo(stream);
+        }
+    }
+
+    @Test
+    void bearsMoreExchangesThanItAnnouncesH14() throws IOException {
+        try (var node = Deadline.none();
+                var client = new RawHttp2(node.address())) {
+            var settings = client.payloadOfNext(RawHttp2.SETTINGS);
+            while (settings.getShort() != 3) settings.getInt();
+            assertThat(settings.getInt()).isEqualTo(100);
+
+            for (var open = 0; open < 100; open++) client.begin("POST", "/db/execute", 0, Map.of());
+
+            assertThat(client.answer(client.request("GET", "/readyz", NOTHING)).status())
+                    .isEqualTo(200);
+        }
+    }
+
+    @Test
     void closesAnIdleConnection() throws IOException {
         try (var node = Deadline.IDLE.alone()) {
             assertThat(closing(node, client -> client.answer(client.request("GET", "/readyz", NOTHING))))

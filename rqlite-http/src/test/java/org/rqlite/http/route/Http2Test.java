@@ -203,9 +203,9 @@ class Http2Test {
     }
 
     @Test
-    void moreAtOnceThanItSaysAreRefused() throws IOException {
+    void moreAtOnceThanItBearsAreRefused() throws IOException {
         try (var client = new RawHttp2(node.address())) {
-            for (var i = 0; i <= 100; i++) client.begin("POST", "/db/execute", 0, Map.of());
+            for (var i = 0; i <= 300; i++) client.begin("POST", "/db/execute", 0, Map.of());
 
             assertThat(client.awaitClose()).isLessThan(Duration.ofSeconds(10));
         }
