@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.server;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.CharacterCodingException;
@@ -46,14 +47,18 @@ record HashPasswordCommand(List<String> arguments, PrintStream output, PrintStre
     @SuppressWarnings("SystemConsoleNull") // JDK 25 has none without a terminal
     private static String read() throws IOException {
         var console = System.console();
-        if (console == null)
-            return TextEncoding.decode(System.in.readNBytes(INPUT_MAX))
-                    .lines()
-                    .findFirst()
-                    .orElse("");
+        if (console == null) return firstLine();
         var password = console.readPassword("password: ");
         if (password == null) return "";
         if (!Arrays.equals(password, console.readPassword("again: "))) throw new IOException("the passwords differ");
         return new String(password);
+    }
+
+    /// Does not wait for the end of the input: that may be a terminal.
+    private static String firstLine() throws IOException {
+        var line = new ByteArrayOutputStream();
+        for (var next = System.in.read(); next >= 0 && next != '\n' && line.size() < INPUT_MAX; next = System.in.read())
+            line.write(next);
+        return TextEncoding.decode(line.toByteArray()).lines().findFirst().orElse("");
     }
 }
