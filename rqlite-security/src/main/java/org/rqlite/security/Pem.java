@@ -14,7 +14,6 @@ import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
@@ -43,19 +42,23 @@ final class Pem {
 
     /// At least one, in their order.
     List<X509Certificate> certificates() {
-        var certificates = new ArrayList<X509Certificate>();
-        try {
-            var factory = CertificateFactory.getInstance("X.509");
-            for (var block : blocks) {
-                if (!block.group(1).equals("CERTIFICATE")) continue;
-                certificates.add((X509Certificate) factory.generateCertificate(new ByteArrayInputStream(bytes(block))));
-            }
-        } catch (CertificateException _) {
-            throw new SecurityFileException(file, "has a damaged certificate: copy it anew");
-        }
+        var certificates = blocks.stream()
+                .filter(block -> block.group(1).equals("CERTIFICATE"))
+                .map(this::bytes)
+                .map(this::certificate)
+                .toList();
         if (certificates.isEmpty())
             throw new SecurityFileException(file, "holds no certificate: give a PEM file with BEGIN CERTIFICATE");
-        return List.copyOf(certificates);
+        return certificates;
+    }
+
+    private X509Certificate certificate(byte[] encoded) {
+        try {
+            return (X509Certificate)
+                    CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(encoded));
+        } catch (CertificateException | RuntimeException _) { // the JDK's parser trusts some lengths
+            throw new SecurityFileException(file, "has a damaged certificate: copy it anew");
+        }
     }
 
     /// The key, as PKCS #8, PKCS #1 or SEC 1.
@@ -77,7 +80,7 @@ final class Pem {
         } catch (NoSuchAlgorithmException _) {
             throw new SecurityFileException(
                     file, "is for " + owner.getAlgorithm() + ": use a key of RSA, EC or Ed25519");
-        } catch (GeneralSecurityException _) { // of another kind than the public key
+        } catch (GeneralSecurityException | RuntimeException _) { // damaged, or of another kind than the public key
             return Optional.empty();
         }
     }

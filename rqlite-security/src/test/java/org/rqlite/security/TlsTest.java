@@ -10,6 +10,8 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -124,6 +126,29 @@ class TlsTest {
                 .hasMessageStartingWith(key + " " + fault));
         assertThatThrownBy(() -> tls(new Authority.Issued(one.key(), one.key())))
                 .hasMessageContaining("holds no certificate");
+    }
+
+    @Test
+    void whicheverByteOfACertificateIsDamagedItIsReadOrNamed() throws Exception {
+        var whole = tls(ca.issueForKey("genpkey -algorithm ed25519"))
+                .chain()
+                .getFirst()
+                .getEncoded();
+        var faults = new HashSet<String>();
+
+        for (var at = 0; at < whole.length; at++) {
+            var damaged = whole.clone();
+            damaged[at] = 1;
+            var text = "-----BEGIN CERTIFICATE-----\n" + Base64.getEncoder().encodeToString(damaged)
+                    + "\n-----END CERTIFICATE-----";
+            try {
+                new Pem(folder, Map.of(folder, text)).certificates();
+            } catch (SecurityFileException e) {
+                faults.add(e.getMessage());
+            }
+        }
+
+        assertThat(faults).containsExactly(folder + " has a damaged certificate: copy it anew");
     }
 
     @Test
