@@ -10,5 +10,7 @@ module org.rqlite.api {
     exports org.rqlite.api.metrics;
     // for those who write a discovery provider
     exports org.rqlite.api.disco;
+    // for those who write a kind of storage for backups
+    exports org.rqlite.api.storage;
     exports org.rqlite.api.text;
 }

@@ -42,7 +42,11 @@ class ModuleTest {
         assertThat(module.getDescriptor().exports())
                 .extracting(ModuleDescriptor.Exports::source)
                 .containsExactlyInAnyOrder(
-                        "org.rqlite.api", "org.rqlite.api.disco", "org.rqlite.api.metrics", "org.rqlite.api.text");
+                        "org.rqlite.api",
+                        "org.rqlite.api.disco",
+                        "org.rqlite.api.metrics",
+                        "org.rqlite.api.storage",
+                        "org.rqlite.api.text");
     }
 
     @ParameterizedTest
