@@ -21,6 +21,7 @@
     <module>third-party/bcrypt</module>
     <module>third-party/ratis</module>
     <module>third-party/jetcd</module>
+    <module>third-party/aws</module>
     <module>rqlite-bom</module>
     <module>rqlite-testkit</module>
     <module>rqlite-api</module>
@@ -30,6 +31,9 @@
     <module>rqlite-disco-dnssrv</module>
     <module>rqlite-disco-etcd</module>
     <module>rqlite-disco-consul</module>
+    <module>rqlite-storage-file</module>
+    <module>rqlite-storage-gcs</module>
+    <module>rqlite-storage-s3</module>
     <module>rqlite-engine</module>
     <module>rqlite-security</module>
     <module>rqlite-store</module>
@@ -48,6 +52,7 @@
     <!-- what upstream jars call their licences and notices -->
     <legal.files>META-INF/*LICENSE*,META-INF/*NOTICE*,META-INF/license/**,META-INF/maven/*/*/LICENSE*</legal.files>
 
+    <aws.version>2.59.7</aws.version>
     <failsafe.version>3.3.2</failsafe.version>
     <guava.version>33.6.0-jre</guava.version>
     <dnsjava.version>3.7.1</dnsjava.version>
@@ -174,6 +179,26 @@
       </dependency>
       <dependency>
         <groupId>org.rqlite</groupId>
+        <artifactId>rqlite-storage-file</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.rqlite</groupId>
+        <artifactId>rqlite-storage-gcs</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.rqlite</groupId>
+        <artifactId>rqlite-storage-s3</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.rqlite</groupId>
+        <artifactId>rqlite-thirdparty-aws</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.rqlite</groupId>
         <artifactId>rqlite-engine</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -228,6 +253,49 @@
         <groupId>org.apache.ratis</groupId>
         <artifactId>ratis-client</artifactId>
         <version>${ratis.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>s3</artifactId>
+        <version>${aws.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>apache-client</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>apache5-client</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>netty-nio-client</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>sts</artifactId>
+        <version>${aws.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>apache-client</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>apache5-client</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>netty-nio-client</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>url-connection-client</artifactId>
+        <version>${aws.version}</version>
       </dependency>
       <dependency>
         <groupId>io.etcd</groupId>

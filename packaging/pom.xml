@@ -46,6 +46,19 @@
       <groupId>org.rqlite</groupId>
       <artifactId>rqlite-disco-etcd</artifactId>
     </dependency>
+    <!-- nor the kinds of storage for backups -->
+    <dependency>
+      <groupId>org.rqlite</groupId>
+      <artifactId>rqlite-storage-file</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.rqlite</groupId>
+      <artifactId>rqlite-storage-gcs</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.rqlite</groupId>
+      <artifactId>rqlite-storage-s3</artifactId>
+    </dependency>
   </dependencies>
 
   <build>
@@ -84,7 +97,7 @@
               <goal>unpack-dependencies</goal>
             </goals>
             <configuration>
-              <includeArtifactIds>rqlite-thirdparty-bcrypt,rqlite-thirdparty-ratis,rqlite-thirdparty-jetcd</includeArtifactIds>
+              <includeArtifactIds>rqlite-thirdparty-bcrypt,rqlite-thirdparty-ratis,rqlite-thirdparty-jetcd,rqlite-thirdparty-aws</includeArtifactIds>
               <includes>META-INF/legal/**</includes>
               <fileMappers>
                 <org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>

@@ -1,0 +1,141 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.rqlite.storage.file;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.rqlite.api.storage.Storage;
+
+/// A directory, whose files are written under another name, forced, then renamed. They are their owner's alone.
+///
+/// @param folder made when the first backup comes
+/// @param name of the backup
+record FileStorage(Path folder, String name) implements Storage {
+    static final String METADATA = "METADATA.json"; // as rqlite writes it, for scripts that read it
+
+    private static final int SUM_LENGTH = 64;
+
+    @Override
+    public String location(String object) {
+        return folder.resolve(object).toString();
+    }
+
+    @Override
+    public void put(String object, Copy copy) throws IOException {
+        Files.createDirectories(folder);
+        deleteUnfinished();
+        try (var content = Files.newInputStream(copy.file())) {
+            write(object, content);
+        }
+        var time = Files.getLastModifiedTime(folder.resolve(object)).toMillis();
+        putText(
+                METADATA,
+                "{\"id\":\"%s\",\"timestamp\":%s,\"name\":\"%s\"}"
+                        .formatted(copy.index(), time, escaped(location(object))));
+    }
+
+    private void deleteUnfinished() throws IOException {
+        var left = new ArrayList<String>();
+        list(found -> {
+            if (found.matches(Pattern.quote(unfinished()) + "\\d+")) left.add(found);
+        });
+        for (var file : left) delete(file);
+    }
+
+    // other clusters may write into the same directory
+    private String unfinished() {
+        return ".upload-" + name + "-";
+    }
+
+    private static String escaped(String text) {
+        return text.codePoints()
+                .mapToObj(c -> c < ' ' || c == '"' || c == '\\' ? "\\u%04x".formatted(c) : Character.toString(c))
+                .collect(Collectors.joining());
+    }
+
+    @Override
+    public void putText(String object, String text) throws IOException {
+        write(object, new ByteArrayInputStream(text.getBytes(UTF_8)));
+    }
+
+    private void write(String object, InputStream content) throws IOException {
+        var temporary = Files.createTempFile(folder, unfinished(), "");
+        try {
+            try (var file = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
+                content.transferTo(Channels.newOutputStream(file));
+                file.force(true);
+            }
+            // two files cannot change at once: a crash may leave a backup without a sum, but never with another's
+            if (Files.deleteIfExists(folder.resolve(object + SUM_SUFFIX))) forceFolder();
+            Files.move(temporary, folder.resolve(object), StandardCopyOption.ATOMIC_MOVE);
+            forceFolder();
+        } finally {
+            Files.deleteIfExists(temporary);
+        }
+    }
+
+    private void forceFolder() throws IOException {
+        try (var channel = FileChannel.open(folder, StandardOpenOption.READ)) {
+            channel.force(true);
+        }
+    }
+
+    @Override
+    public Optional<Stored> find(String object) throws IOException {
+        try {
+            return Optional.of(
+                    new Stored(Files.getLastModifiedTime(folder.resolve(object)).toInstant(), sum(object)));
+        } catch (NoSuchFileException _) {
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public Optional<Content> get(String object) throws IOException {
+        try {
+            var sum = sum(object);
+            return Optional.of(new Content(Files.newInputStream(folder.resolve(object)), sum));
+        } catch (NoSuchFileException _) {
+            return Optional.empty();
+        }
+    }
+
+    private Optional<String> sum(String object) throws IOException {
+        try (var text = Files.newInputStream(folder.resolve(object + SUM_SUFFIX))) {
+            return Optional.of(new String(text.readNBytes(SUM_LENGTH), UTF_8))
+                    .filter(sum -> sum.matches("[0-9a-f]{64}"));
+        } catch (NoSuchFileException _) {
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public void list(Consumer<String> names) throws IOException {
+        if (Files.notExists(folder)) return;
+        try (var files = Files.newDirectoryStream(folder, Files::isRegularFile)) {
+            for (var file : files) names.accept(String.valueOf(file.getFileName()));
+        }
+    }
+
+    @Override
+    public void delete(String object) throws IOException {
+        Files.deleteIfExists(folder.resolve(object));
+    }
+
+    @Override
+    public void close() {}
+}

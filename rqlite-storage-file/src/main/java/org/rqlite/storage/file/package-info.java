@@ -1,0 +1,3 @@
+// SPDX-License-Identifier: Apache-2.0
+/// Backups in a directory.
+package org.rqlite.storage.file;

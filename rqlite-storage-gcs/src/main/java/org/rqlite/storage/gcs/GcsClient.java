@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.rqlite.storage.gcs;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
+
+/// Sends requests in the name of a service account, again if the trouble may pass.
+final class GcsClient implements AutoCloseable {
+    private static final int TRIES = 4;
+    private static final Duration FIRST_PAUSE = Duration.ofMillis(250);
+    private static final Duration CONNECT_MAX = Duration.ofSeconds(10);
+    private static final Duration REQUEST_MAX = Duration.ofMinutes(5);
+    private static final int TOKEN_MARGIN_SECONDS = 120;
+
+    private final HttpClient http = HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .connectTimeout(CONNECT_MAX)
+            .proxy(new EnvironmentProxy(System.getenv()))
+            .build();
+    private final URI endpoint;
+    private final String keyFile; // read for each token, so that a key can be exchanged
+    private volatile String token = "";
+    private volatile Instant renewal = Instant.MIN;
+
+    GcsClient(URI endpoint, String keyFile) {
+        this.endpoint = endpoint;
+        this.keyFile = keyFile;
+    }
+
+    /// @param target path and query, encoded
+    HttpRequest.Builder request(String target) {
+        return HttpRequest.newBuilder(URI.create(endpoint + target));
+    }
+
+    /// Sends what may be sent twice.
+    ///
+    /// @param expected statuses besides those of success
+    /// @return the caller closes its body
+    HttpResponse<InputStream> send(HttpRequest.Builder request, Set<Integer> expected) throws IOException {
+        var answer = persist(request.setHeader("Authorization", "Bearer " + token()));
+        if (answer.statusCode() == 401) {
+            answer.body().close();
+            renewal = Instant.MIN;
+            answer = persist(request.setHeader("Authorization", "Bearer " + token()));
+        }
+        if (answer.statusCode() / 100 == 2 || expected.contains(answer.statusCode())) return answer;
+        var cure = switch (answer.statusCode()) {
+            case 401, 403 -> ": give the service account the role Storage Object User on the bucket";
+            case 404 -> ": create the bucket, or check its name";
+            default -> "";
+        };
+        throw new IOException(refusal(answer, "error/message") + cure);
+    }
+
+    private String token() throws IOException {
+        var now = Instant.now();
+        if (now.isBefore(renewal)) return token;
+        var answer = persist(ServiceAccount.read(keyFile).tokenRequest(now));
+        if (answer.statusCode() != 200) {
+            throw new IOException("no access token, " + refusal(answer, "error_description")
+                    + ": check the key file and this machine's clock");
+        }
+        var fields = JsonFields.read(answer.body());
+        token = fields.required("access_token");
+        renewal = now.plusSeconds(Long.parseLong(fields.required("expires_in")) - TOKEN_MARGIN_SECONDS);
+        return token;
+    }
+
+    private HttpResponse<InputStream> persist(HttpRequest.Builder builder) throws IOException {
+        var request = builder.timeout(REQUEST_MAX).build();
+        for (var tried = 1; ; tried++) {
+            try {
+                var answer = http.send(request, BodyHandlers.ofInputStream());
+                var status = answer.statusCode();
+                if (tried == TRIES || (status != 408 && status != 429 && status < 500)) return answer;
+                answer.body().close();
+            } catch (IOException e) {
+                if (tried == TRIES)
+                    throw new IOException(
+                            "no answer from " + request.uri().getHost() + ", " + e
+                                    + ": check the endpoint and the network",
+                            e);
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+            }
+            LockSupport.parkNanos(FIRST_PAUSE.toNanos() << (tried - 1));
+            if (Thread.currentThread().isInterrupted()) throw new InterruptedIOException("interrupted");
+        }
+    }
+
+    private static String refusal(HttpResponse<InputStream> answer, String field) {
+        var status = "status " + answer.statusCode();
+        try {
+            return status
+                    + JsonFields.read(answer.body())
+                            .find(field)
+                            .map(text -> ", " + text)
+                            .orElse("");
+        } catch (IOException _) { // a proxy's page
+            return status;
+        }
+    }
+
+    @Override
+    public void close() {
+        http.shutdownNow();
+    }
+}
