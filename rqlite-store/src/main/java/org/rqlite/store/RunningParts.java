@@ -8,6 +8,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.rqlite.api.Readiness;
 import org.rqlite.api.Services;
 import org.rqlite.engine.log.ReplicatedRecord;
 import org.rqlite.engine.log.ReplicatedRecord.Member;
@@ -62,6 +63,7 @@ import org.rqlite.store.verify.VerifyCounters;
 /// @param services what clients get, from the leader if need be
 /// @param cluster the part of them that knows the peers
 /// @param local copies this node's database
+/// @param restore gives a new cluster its first database
 /// @param verifier compares the members' databases
 /// @param rooms what the disks have left
 /// @param counters of what the database does
@@ -75,6 +77,7 @@ record RunningParts(
         Services services,
         ClusterView cluster,
         LocalBackups local,
+        Restore restore,
         Verifier verifier,
         RoomWatch rooms,
         DatabaseCounters counters) {
@@ -142,8 +145,8 @@ record RunningParts(
                         raft,
                         self.id(),
                         leadership,
-                        new LinearizableRead(
-                                raft, leadership, readIndex, new LeaderQuestion(leadership, client), wait));
+                        new LinearizableRead(raft, leadership, readIndex, new LeaderQuestion(leadership, client), wait),
+                        config.forming().restores());
                 var rooms = new RoomWatch(
                         self.id(),
                         config.dataFolder(),
@@ -179,7 +182,7 @@ record RunningParts(
                         book,
                         self,
                         config.identity().version(),
-                        () -> new Probe(parts.engine()).failure(),
+                        () -> readiness(levels, parts),
                         wait,
                         counters);
                 var verifier = new Verifier(
@@ -216,6 +219,7 @@ record RunningParts(
                         new Services(everywhere, backups, loads, cluster, verifier),
                         cluster,
                         copies,
+                        new Restore(raft, parts.engine(), levels, taken, everywhere),
                         verifier,
                         rooms,
                         counters);
@@ -228,6 +232,14 @@ record RunningParts(
             client.close();
             throw e;
         }
+    }
+
+    private static Readiness readiness(ReadLevels levels, OpenParts parts) {
+        if (levels.isRestoring()) return new Readiness.StoreNotReady();
+        return new Probe(parts.engine())
+                .failure()
+                .<Readiness>map(Readiness.DatabaseNotOk::new)
+                .orElseGet(Readiness.Ready::new);
     }
 
     /// Stops in the order in which nobody is called that has ended.

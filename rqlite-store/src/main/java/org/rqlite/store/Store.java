@@ -132,6 +132,20 @@ public final class Store implements DiagnosticSource, AutoCloseable {
         return running.forming();
     }
 
+    /// The way by which a new cluster gets its first database.
+    ///
+    /// @return to be used as long as the store is open
+    public Restore restore() {
+        return running.restore();
+    }
+
+    /// What this node holds.
+    ///
+    /// @return likewise
+    public Holdings holdings() {
+        return new Holdings(running, parts.engine(), config.dataFolder());
+    }
+
     /// From now on a node without a leader says this, too.
     ///
     /// @param reason what the node waits for on its way into a cluster; empty if nothing is to be said

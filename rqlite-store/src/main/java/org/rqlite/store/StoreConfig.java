@@ -178,7 +178,8 @@ public record StoreConfig(
     /// @param expect nodes that found a cluster together, this one included (`-bootstrap-expect`); 0 for none
     /// @param named node-to-node addresses that the command line names, `host:port`: asked for their database
     ///     should this node's be lost (S11)
-    public record Forming(boolean voter, int expect, List<String> named) {
+    /// @param restores whether the node serves nothing until its [Restore] has ended
+    public record Forming(boolean voter, int expect, List<String> named, boolean restores) {
         /// A voter that does not wait for others to found with.
         public static final Forming DEFAULT = new Forming(true, 0);
 
@@ -191,6 +192,15 @@ public record StoreConfig(
             if (expect > 0 && !voter) {
                 throw new IllegalArgumentException("bootstrapping only applicable to voting nodes");
             }
+        }
+
+        /// Without a restore.
+        ///
+        /// @param voter as above
+        /// @param expect likewise
+        /// @param named likewise
+        public Forming(boolean voter, int expect, List<String> named) {
+            this(voter, expect, named, false);
         }
 
         /// With nobody named.

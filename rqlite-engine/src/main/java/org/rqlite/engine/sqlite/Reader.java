@@ -65,6 +65,13 @@ final class Reader implements AutoCloseable {
         return connection;
     }
 
+    boolean isBlank() {
+        try (var statement = connection.prepare(
+                "SELECT 1 FROM sqlite_schema UNION ALL SELECT 1 FROM pragma_schema_version WHERE schema_version <> 0")) {
+            return !statement.execute(SqliteStatement.NO_VALUES);
+        }
+    }
+
     /// Answers a request.
     void read(Request request, ReadLimit requestLimit, ResultSink results) {
         if (request.transaction()) connection.run("BEGIN");

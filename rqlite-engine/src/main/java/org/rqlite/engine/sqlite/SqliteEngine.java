@@ -217,6 +217,16 @@ public final class SqliteEngine implements AutoCloseable {
         return names;
     }
 
+    /// Whether the schema is empty, and has never been anything else.
+    ///
+    /// @return as of all that is applied
+    /// @throws org.rqlite.api.OverloadedException if it could not be found out
+    public boolean isBlank() {
+        var blank = new AtomicBoolean();
+        copying("reading the schema", (reader, _) -> blank.set(reader.isBlank()));
+        return blank.get();
+    }
+
     private void copying(String what, ReaderPool.Work work) {
         onReaders(readers -> readers.run((reader, limit) -> {
             try {

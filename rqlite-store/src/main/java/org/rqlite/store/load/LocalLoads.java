@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.rqlite.api.DatabaseSource;
 import org.rqlite.api.InvalidDatabaseException;
 import org.rqlite.api.Loads;
+import org.rqlite.api.NotLeaderException;
 import org.rqlite.api.OverloadedException;
 import org.rqlite.api.RefusedException;
 import org.rqlite.api.RequestTooLargeException;
@@ -96,13 +97,21 @@ public final class LocalLoads {
     /// Loads a file that was checked, if this node leads.
     public Served load(Path file) {
         levels.requireReadyLeader();
+        return load(file, () -> {});
+    }
+
+    /// The same also while the node serves no clients.
+    ///
+    /// @param lastCheck as for [DatabaseProposer#load]
+    public Served load(Path file, Runnable lastCheck) {
+        if (!node.isReadyLeader()) throw new NotLeaderException();
         try {
             PlatformIndexes.adapt(file);
             var size = Files.size(file);
             if (room() - RESERVE_BYTES < (COPIES - 1) * size) throw noRoom(size);
             rules.checkLoad(size);
             DatabaseHeader.mark(file, DatabaseHeader.WAL); // as the writer would, but outside of a checkpoint (I5)
-            var committed = new DatabaseProposer(node.proposer()).load(file, DatabaseHeader.sum(file));
+            var committed = new DatabaseProposer(node.proposer()).load(file, DatabaseHeader.sum(file), lastCheck);
             return switch (committed.result()) {
                 case RequestResult.Answered _ -> new Served(committed.index() + 1); // rqlite counts from 1
                 case RequestResult.Failed(var message) -> throw new InvalidDatabaseException(message);
@@ -136,7 +145,8 @@ public final class LocalLoads {
         }
     }
 
-    private static void check(Path file) throws IOException {
+    /// Refuses a file that is no whole database, by an [InvalidDatabaseException]. Changes its header.
+    public static void check(Path file) throws IOException {
         var fault = DatabaseHeader.fault(file);
         if (fault.isPresent()) throw new InvalidDatabaseException(fault.get());
         DatabaseHeader.mark(file, DatabaseHeader.ROLLBACK); // a write-ahead log that is not there holds nothing back

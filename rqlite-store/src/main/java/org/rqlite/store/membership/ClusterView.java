@@ -34,12 +34,12 @@ public final class ClusterView implements Cluster {
     private final AddressBook book;
     private final Self self;
     private final String version;
-    private final Supplier<Optional<String>> databaseFailure;
+    private final Supplier<Readiness> database;
     private final Duration leaderWait;
     private final DatabaseCounters counters;
     private volatile Supplier<String> wayIn = () -> "";
 
-    /// @param databaseFailure why the database does not answer; empty if it does
+    /// @param database whether this node's database can serve
     /// @param leaderWait longest wait for a leader
     /// @param counters of snapshots
     public ClusterView(
@@ -49,7 +49,7 @@ public final class ClusterView implements Cluster {
             AddressBook book,
             Self self,
             String version,
-            Supplier<Optional<String>> databaseFailure,
+            Supplier<Readiness> database,
             Duration leaderWait,
             DatabaseCounters counters) {
         this.node = node;
@@ -58,7 +58,7 @@ public final class ClusterView implements Cluster {
         this.book = book;
         this.self = self;
         this.version = version;
-        this.databaseFailure = databaseFailure;
+        this.database = database;
         this.leaderWait = leaderWait;
         this.counters = counters;
     }
@@ -154,10 +154,7 @@ public final class ClusterView implements Cluster {
         if (sync && !Polling.until(() -> node.applied().at().index() >= needed, timeout)) {
             return new Readiness.NotSynced("timeout waiting for commit index");
         }
-        return databaseFailure
-                .get()
-                .<Readiness>map(Readiness.DatabaseNotOk::new)
-                .orElseGet(Readiness.Ready::new);
+        return database.get();
     }
 
     private String waitingFor(String known) {

@@ -46,18 +46,20 @@ public final class DatabaseProposer {
     ///
     /// @param file a database that was checked; not changed meanwhile
     /// @param sum over its pages
+    /// @param lastCheck run when all pieces are applied here; what it throws ends the load with nothing changed
     /// @return what came of it, after it took its place here; a failure says that it is no database
     /// @throws org.rqlite.api.NotLeaderException if this node does not lead; nothing was changed
     /// @throws OverloadedException if another load is under way, or leadership was lost; nothing was changed
     /// @throws CommitUnknownException if nobody knows whether the load took place
     /// @throws IOException if the file cannot be read; nothing was changed
-    public Committed load(Path file, long sum) throws IOException {
+    public Committed load(Path file, long sum, Runnable lastCheck) throws IOException {
         var upload = begin();
         try (var in = Files.newInputStream(file)) {
             var bytes = Files.size(file);
             var sent = sendPieces(upload, in, Math.toIntExact(Math.ceilDiv(bytes, PIECE_BYTES)));
             // so a node that finds another sum has a disk that fails, and no verdict on the file
             if (sent != sum) throw new OverloadedException(GIVEN_UP + "this node's disk gave back other bytes");
+            lastCheck.run();
             return sendEnd(new Entry.Load(upload, bytes, sum));
         } finally {
             proposer.endUpload();

@@ -18,9 +18,13 @@ public final class ReadLevels {
     private final String self;
     private final Leadership leadership;
     private final LinearizableRead linearizable;
+    private volatile boolean restoring; // once false, for good
 
     /// @param self this node's id
-    public ReadLevels(RaftNode node, String self, Leadership leadership, LinearizableRead linearizable) {
+    /// @param restoring whether only reads at level `NONE` are served, until [#endRestore()]
+    public ReadLevels(
+            RaftNode node, String self, Leadership leadership, LinearizableRead linearizable, boolean restoring) {
+        this.restoring = restoring;
         this.node = node;
         this.self = self;
         this.leadership = leadership;
@@ -54,7 +58,10 @@ public final class ReadLevels {
         switch (levelHere(policy)) {
             case NONE -> checkFreshness(policy);
             case WEAK, AUTO -> requireReadyLeader();
-            case LINEARIZABLE -> linearizable.await(policy.linearizableTimeout());
+            case LINEARIZABLE -> {
+                if (restoring) throw new NotReadyException();
+                catchUp(policy.linearizableTimeout());
+            }
             case STRONG -> {
                 return false;
             }
@@ -70,7 +77,9 @@ public final class ReadLevels {
     /// @throws NotLeaderException if another node leads
     public void requireReadyLeader() {
         switch (leadership.standing()) {
-            case READY -> {}
+            case READY -> {
+                if (restoring) throw new NotReadyException(); // the restore would replace a write (S15)
+            }
             case LEADING -> throw new NotReadyException();
             case FOLLOWING ->
                 throw leadership
@@ -78,6 +87,21 @@ public final class ReadLevels {
                         .<DatabaseException>map(NotLeaderException::new)
                         .orElseGet(LeaderNotFoundException::new);
         }
+    }
+
+    /// Returns once this node has applied all that was committed before the call.
+    ///
+    /// @throws DatabaseException if it has not in time
+    public void catchUp(Duration timeout) {
+        linearizable.await(timeout);
+    }
+
+    public boolean isRestoring() {
+        return restoring;
+    }
+
+    public void endRestore() {
+        restoring = false;
     }
 
     private void checkFreshness(ReadPolicy policy) {

@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.rqlite.store;
+
+import java.nio.file.Path;
+import org.rqlite.engine.sqlite.SqliteEngine;
+import org.rqlite.store.disk.DatabaseFolder;
+
+/// What this node holds, for whoever decides whether to copy it and where to. Any thread, while the store is open.
+public final class Holdings {
+    private final RunningParts running;
+    private final SqliteEngine engine;
+    private final Path data;
+
+    Holdings(RunningParts running, SqliteEngine engine, Path data) {
+        this.running = running;
+        this.engine = engine;
+        this.data = data;
+    }
+
+    /// The last entry that was applied. While it stays, the database does.
+    ///
+    /// @return counted from 1, as rqlite does
+    public long index() {
+        return running.raft().applied().at().index() + 1;
+    }
+
+    /// Whether the database has never had a table.
+    ///
+    /// @return false also if all tables were dropped
+    public boolean isBlank() {
+        return engine.isBlank();
+    }
+
+    /// A folder for files that are needed for a while.
+    ///
+    /// @return within the data folder; emptied at each start
+    public Path scratch() {
+        return DatabaseFolder.temporary(data);
+    }
+
+    /// What may be written there before the database may grow no more.
+    ///
+    /// @return bytes; negative if the reserve is touched
+    public long spareBytes() {
+        var room = running.rooms().here();
+        return room.freeBytes() - room.reserveBytes();
+    }
+}

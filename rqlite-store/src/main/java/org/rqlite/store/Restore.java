@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.rqlite.store;
+
+import java.time.Duration;
+import java.util.List;
+import org.rqlite.api.ConsistencyLevel;
+import org.rqlite.api.Database;
+import org.rqlite.api.DatabaseException;
+import org.rqlite.api.DatabaseSource;
+import org.rqlite.api.ReadPolicy;
+import org.rqlite.api.RefusedException;
+import org.rqlite.api.Request;
+import org.rqlite.api.Statement;
+import org.rqlite.engine.sqlite.SqliteEngine;
+import org.rqlite.store.load.LocalLoads;
+import org.rqlite.store.raft.RaftNode;
+import org.rqlite.store.read.ReadLevels;
+
+/// Gives a new cluster its first database, never in the place of anything that was written (S15).
+///
+/// A store that is opened for it ([StoreConfig.Forming#restores()]) is not ready, and serves nothing as leader, until
+/// [#end()]. For one thread.
+public final class Restore {
+    private static final Duration ANSWER_MAX = Duration.ofSeconds(2);
+
+    private final RaftNode node;
+    private final SqliteEngine engine;
+    private final ReadLevels levels;
+    private final LocalLoads loads;
+    private final Database cluster;
+
+    Restore(RaftNode node, SqliteEngine engine, ReadLevels levels, LocalLoads loads, Database cluster) {
+        this.node = node;
+        this.engine = engine;
+        this.levels = levels;
+        this.loads = loads;
+        this.cluster = cluster;
+    }
+
+    /// What a node is to do.
+    public enum Turn {
+        /// Nothing: a request has gone through the cluster's log, or a database was loaded.
+        HAS_DATA,
+        /// Nothing: another node leads, and serves an empty database.
+        SERVED_EMPTY,
+        /// To load: it leads a cluster that has nothing.
+        LOAD,
+        /// To ask again: nobody leads, or the leader is restoring.
+        WAIT
+    }
+
+    /// Looks at the cluster. Blocks for some seconds at most.
+    ///
+    /// @return as of now
+    public Turn turn() {
+        try {
+            var leads = node.isReadyLeader(); // first: only then is all applied that earlier leaders acknowledged
+            if (hasData()) return Turn.HAS_DATA;
+            if (leads) return Turn.LOAD;
+            if (node.leaderId().isEmpty() || node.isLeader()) return Turn.WAIT;
+            var read = new Request(
+                    Request.Kind.QUERY,
+                    List.of(Statement.of("SELECT 1")),
+                    false,
+                    ReadPolicy.of(ConsistencyLevel.WEAK),
+                    ANSWER_MAX,
+                    ANSWER_MAX);
+            var _ = cluster.run(read, new Probe(engine)); // refused by a leader that restores
+            levels.catchUp(ANSWER_MAX);
+            return hasData() ? Turn.HAS_DATA : Turn.SERVED_EMPTY;
+        } catch (DatabaseException _) {
+            return Turn.WAIT;
+        }
+    }
+
+    /// Loads a database file as [org.rqlite.api.Loads#load] does, if this node leads and the cluster has nothing.
+    ///
+    /// @param database the file
+    /// @throws RefusedException if the cluster has data; nothing was changed
+    /// @throws DatabaseException as that does
+    public void load(DatabaseSource database) {
+        if (!levels.isRestoring()) throw new IllegalStateException("the store takes writes");
+        // Asked when all pieces are applied, hence all that stands before them. No write can come between them and the
+        // end: this node takes none, and another leader aborts the upload before its first (S8).
+        var _ = loads.with(
+                database,
+                file -> loads.load(file, () -> {
+                    if (hasData()) throw new RefusedException("the cluster has data");
+                }));
+    }
+
+    /// Lets the node serve.
+    public void end() {
+        levels.endRestore();
+    }
+
+    private boolean hasData() {
+        return node.applied()
+                        .record()
+                        .filter(record -> record.lastTimeMillis() != 0)
+                        .isPresent()
+                || !engine.isBlank();
+    }
+}
