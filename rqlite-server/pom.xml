@@ -31,6 +31,10 @@
     </dependency>
     <dependency>
       <groupId>org.rqlite</groupId>
+      <artifactId>rqlite-disco-config</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.rqlite</groupId>
       <artifactId>rqlite-security</artifactId>
     </dependency>
     <dependency>
@@ -67,6 +71,11 @@
     <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.rqlite</groupId>
+      <artifactId>rqlite-storage-file</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

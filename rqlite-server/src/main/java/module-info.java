@@ -13,6 +13,8 @@ module org.rqlite.server {
     // signals: the JDK has no other way to end in order with code 0
     requires jdk.unsupported;
     requires org.rqlite.api;
+    // reads the settings of backups, too
+    requires org.rqlite.disco.config;
     requires org.rqlite.http;
     requires org.rqlite.security;
     requires org.rqlite.store;
@@ -21,4 +23,5 @@ module org.rqlite.server {
     requires static org.jspecify;
 
     uses org.rqlite.api.disco.DiscoveryProvider;
+    uses org.rqlite.api.storage.StorageProvider;
 }

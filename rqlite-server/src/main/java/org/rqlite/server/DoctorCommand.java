@@ -11,6 +11,7 @@ import java.util.UUID;
 import org.rqlite.api.disco.DiscoveryException;
 import org.rqlite.api.disco.DiscoveryProvider;
 import org.rqlite.api.disco.RegistryDiscovery;
+import org.rqlite.server.backup.BackupFiles;
 import org.rqlite.server.discovery.ConfigPipe;
 import org.rqlite.server.discovery.DiscoveryFlagException;
 import org.rqlite.server.discovery.OpenDiscovery;
@@ -94,7 +95,9 @@ record DoctorCommand(List<String> arguments, PrintStream output, PrintStream err
     /// Looks at everything; also what `-check` does before a start.
     static List<Finding> look(CommandLine line, Map<String, DiscoveryProvider> providers) {
         try {
-            return Doctor.of(line, providers).run();
+            return Doctor.of(line, providers)
+                    .with(BackupFiles.of(line), Plugins::storage)
+                    .run();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new StartException("stopped while checking", e);

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.rqlite.api.Halt;
 import org.rqlite.api.disco.DiscoveryProvider;
+import org.rqlite.server.backup.BackupException;
 import org.rqlite.server.discovery.ConfigPipe;
 import org.rqlite.server.discovery.DiscoveryFlagException;
 import org.rqlite.server.discovery.OpenDiscovery;
@@ -51,6 +52,12 @@ record Launch(List<String> arguments, PrintStream output, PrintStream error, Hal
         if (!arguments.isEmpty() && arguments.getFirst().equals("recover")) {
             return new RecoverCommand(arguments.subList(1, arguments.size()), output, error, halt).run();
         }
+        // alone the word names a data directory, if there is one
+        if (!arguments.isEmpty()
+                && arguments.getFirst().equals("backup")
+                && (arguments.size() > 1 || !Files.exists(Path.of("backup")))) {
+            return new BackupCommand(arguments.subList(1, arguments.size()), output, error).run();
+        }
         return switch (FlagParser.parse(isWordForFlag() ? List.of("-" + arguments.getFirst()) : arguments)) {
             case ParseOutcome.HelpWanted _ -> {
                 error.print(Usage.text());
@@ -89,7 +96,7 @@ record Launch(List<String> arguments, PrintStream output, PrintStream error, Hal
         }
         try (var _ = Logging.start(ServerConfig.log(line), error)) {
             return serve(ConfigPipe.taken(line), version);
-        } catch (StartException | DiscoveryFlagException | SecurityFlagException e) {
+        } catch (StartException | DiscoveryFlagException | SecurityFlagException | BackupException e) {
             LOG.log(Level.ERROR, e.getMessage());
             return ExitCode.START_FAILED;
         }

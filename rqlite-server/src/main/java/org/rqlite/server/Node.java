@@ -14,6 +14,7 @@ import org.rqlite.api.disco.HostPort;
 import org.rqlite.api.metrics.Metrics;
 import org.rqlite.http.HttpServer;
 import org.rqlite.security.ApiSecurity;
+import org.rqlite.server.backup.AutoBackups;
 import org.rqlite.server.discovery.OpenDiscovery;
 import org.rqlite.server.doctor.DataFolder;
 import org.rqlite.server.doctor.Finding;
@@ -38,14 +39,21 @@ final class Node implements AutoCloseable {
     private final ServerConfig config;
     private final Security security;
     private final Optional<Discovering> discovering;
+    private final AutoBackups backups;
 
     private Node(
-            HttpServer http, Store store, ServerConfig config, Security security, Optional<Discovering> discovering) {
+            HttpServer http,
+            Store store,
+            ServerConfig config,
+            Security security,
+            Optional<Discovering> discovering,
+            AutoBackups backups) {
         this.http = http;
         this.store = store;
         this.config = config;
         this.security = security;
         this.discovering = discovering;
+        this.backups = backups;
     }
 
     /// Starts a node. The HTTP API answers from the first moment, before the store is open; the store is open when this
@@ -57,6 +65,8 @@ final class Node implements AutoCloseable {
             ServerConfig config, Security security, Optional<OpenDiscovery> discovery, Program program, Halt halt) {
         var clock = WrongClock.configured();
         var version = program.version();
+        var metrics = new Metrics();
+        var backups = new AutoBackups(config.backups(), Plugins::storage, metrics, clock);
         prepare(config, security);
 
         var raftAddress = config.addresses().raftAdvertised();
@@ -72,7 +82,7 @@ final class Node implements AutoCloseable {
         sources.put("mux", StatusSources.mux(config.addresses().raftBind().toString(), security.peers()));
         discovering.ifPresent(part -> sources.put("disco", part));
 
-        var metrics = new Metrics();
+        sources.putAll(backups.sources());
         ProcessMetrics.show(metrics, program);
         SecurityWatch.show(metrics, security);
         var http = listen(
@@ -98,7 +108,7 @@ final class Node implements AutoCloseable {
                             late::opening,
                             security.peers()));
             late.open(store);
-            return new Node(http, store, config, security, discovering);
+            return new Node(http, store, config, security, discovering, backups);
         } catch (StoreException e) {
             http.close();
             throw new StartException("failed to open store", e);
@@ -127,6 +137,7 @@ final class Node implements AutoCloseable {
         store.waitsFor(wayIn::waiting);
         new Clustering(wayIn, formation, signals).run();
         discovering.ifPresent(part -> part.keep(formation, cluster, new SecureRandom()));
+        backups.start(store, signals::awaitOr);
         // its clients have neither a password nor a certificate
         var open =
                 !security.api().authorizer().isEnabled() && security.api().tls().isEmpty();
@@ -146,9 +157,11 @@ final class Node implements AutoCloseable {
         var cluster = store.services().cluster();
         http.stopQueue(); // while this node, or its way to the leader, is whole
         var farewell = new Farewell(cluster, store.formation()::stage, config.ending());
+        backups.beginStop();
         farewell.stepDown();
         HTTP_LOG.log(Level.INFO, "closing HTTP service on " + text(http));
         http.close();
+        backups.close();
         farewell.leave();
         var id = cluster.self().id();
         store.close();

@@ -13,10 +13,12 @@ import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.rqlite.api.disco.DiscoveryProvider;
+import org.rqlite.api.storage.StorageProvider;
 
-/// Discovery modes: those linked in and those of jars dropped into the plugin folder.
+/// Discovery modes and kinds of storage: those linked in and those of jars dropped into the plugin folder.
 ///
 /// The jars get a layer of their own above the boot layer: a module path at run time would make the AOT cache
 /// unusable (modules.md 8).
@@ -29,12 +31,28 @@ final class Plugins {
     /// @return by mode
     /// @throws StartException if a jar cannot be used
     static SortedMap<String, DiscoveryProvider> load(Path folder) {
+        return load(folder, DiscoveryProvider.class, DiscoveryProvider::mode, "discovery mode");
+    }
+
+    /// Finds every kind of storage, with the folder that the launcher names.
+    ///
+    /// @return by type
+    /// @throws StartException if a jar cannot be used
+    static SortedMap<String, StorageProvider> storage() {
+        return load(
+                Path.of(System.getProperty("rqlite.plugins", "")),
+                StorageProvider.class,
+                StorageProvider::type,
+                "storage type");
+    }
+
+    private static <T> SortedMap<String, T> load(Path folder, Class<T> service, Function<T, String> name, String what) {
         try {
-            var providers = new TreeMap<String, DiscoveryProvider>();
-            for (var provider : ServiceLoader.load(layer(folder), DiscoveryProvider.class)) {
-                var other = providers.put(provider.mode(), provider);
+            var providers = new TreeMap<String, T>();
+            for (var provider : ServiceLoader.load(layer(folder), service)) {
+                var other = providers.put(name.apply(provider), provider);
                 if (other == null || other.getClass() == provider.getClass()) continue;
-                throw new StartException("discovery mode " + provider.mode() + " has two providers: "
+                throw new StartException(what + " " + name.apply(provider) + " has two providers: "
                         + other.getClass().getName() + " and "
                         + provider.getClass().getName());
             }

@@ -7,6 +7,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 import org.rqlite.http.HttpConfig;
+import org.rqlite.server.backup.BackupFiles;
 import org.rqlite.server.flags.Addresses;
 import org.rqlite.server.flags.CommandLine;
 import org.rqlite.server.flags.HostPort;
@@ -29,6 +30,7 @@ import org.rqlite.store.StoreConfig;
 /// @param ending what it does for the cluster before it stops
 /// @param raft times of the consensus layer
 /// @param snapshots when to take one
+/// @param backups where the settings of automatic backup and restore are
 /// @param sqlite limits of the database engine
 /// @param verifyInterval between two comparisons of all nodes' databases; zero for none
 record ServerConfig(
@@ -42,6 +44,7 @@ record ServerConfig(
         StoreConfig.Ending ending,
         StoreConfig.Raft raft,
         StoreConfig.Snapshots snapshots,
+        BackupFiles backups,
         StoreConfig.Sqlite sqlite,
         Duration verifyInterval) {
     // what rqlite's library takes for 0
@@ -65,6 +68,7 @@ record ServerConfig(
                         line.span("raft-apply-timeout"),
                         line.span("raft-commit-timeout")),
                 snapshots(line),
+                BackupFiles.of(line),
                 sqlite(line),
                 line.span("verify-interval"));
     }
@@ -107,7 +111,10 @@ record ServerConfig(
                 new StoreConfig.Addresses(host, port(bind), addresses.raftAdvertised(), apiUrl),
                 foreignKeys,
                 new StoreConfig.Forming(
-                        formation.self().voter(), formation.boot().expect(), formation.named()),
+                        formation.self().voter(),
+                        formation.boot().expect(),
+                        formation.named(),
+                        !backups.restore().isEmpty()),
                 new StoreConfig.Ending(false, false), // the node does it, before HTTP stops
                 raft,
                 snapshots,

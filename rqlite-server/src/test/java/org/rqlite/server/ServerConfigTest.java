@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.rqlite.http.HttpConfig;
+import org.rqlite.server.backup.BackupFiles;
 import org.rqlite.server.flags.CommandLine;
 import org.rqlite.server.flags.FlagParser;
 import org.rqlite.server.flags.HostPort;
@@ -47,6 +48,7 @@ class ServerConfigTest {
                         StoreConfig.Ending.DEFAULT,
                         StoreConfig.Raft.DEFAULT,
                         StoreConfig.Snapshots.DEFAULT,
+                        new BackupFiles("", ""),
                         StoreConfig.Sqlite.DEFAULT,
                         Duration.ofDays(1)));
         assertThat(ServerConfig.log(parse("data"))).isEqualTo(LogConfig.DEFAULT);
@@ -88,6 +90,7 @@ class ServerConfigTest {
                                 Duration.ofSeconds(3),
                                 Duration.ofMillis(40)),
                         new StoreConfig.Snapshots(Duration.ofSeconds(7), 5, 6),
+                        new BackupFiles("", ""),
                         new StoreConfig.Sqlite(
                                 1,
                                 StoreConfig.Sqlite.DEFAULT.lengthMax(),

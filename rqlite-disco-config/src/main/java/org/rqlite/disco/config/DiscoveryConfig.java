@@ -84,6 +84,15 @@ public final class DiscoveryConfig {
                 .filter(text -> !text.isEmpty());
     }
 
+    /// Whether a text stands there, for a key that takes more than one kind of value. Does not count as asking for it.
+    ///
+    /// @param name the key
+    /// @return false if absent
+    public boolean isText(String name) {
+        var member = members.get(lower(name));
+        return member != null && member.value() instanceof JsonValue.Text;
+    }
+
     /// A list of texts.
     ///
     /// @param name the key

@@ -11,10 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -92,31 +88,13 @@ class ManifestFlagsTest {
     }
 
     @Test
-    void theGuideNamesWhatTheChartCanSwitchOnAndIsNotBuilt() throws Exception {
+    void aNodeTakesAllThatTheChartCanSwitchOn() throws Exception {
         var file = Files.createFile(temp.resolve("file"));
         var arguments = new ArrayList<>(CHART);
         arguments.add("-bootstrap-expect=3");
         CHART_OPTIONS.forEach(option -> arguments.add(option.replace("FILE", file.toString())));
 
-        var missing = flagsIn(Remarks.notBuilt(accepted(arguments)));
-
-        assertThat(missing).isEqualTo(flagsIn(paragraph("known but not built yet")));
-    }
-
-    private static Set<String> flagsIn(String text) {
-        return Pattern.compile("(?<![\\w-])-[a-z][a-z-]+")
-                .matcher(text)
-                .results()
-                .map(MatchResult::group)
-                .collect(Collectors.toCollection(TreeSet::new));
-    }
-
-    private static String paragraph(String words) throws IOException {
-        var guide = Files.readString(Manifest.FOLDER.resolve("../../docs/operating/kubernetes.md"));
-        return List.of(guide.split("\n\n")).stream()
-                .filter(each -> each.contains(words))
-                .findFirst()
-                .orElseThrow();
+        assertThat(Remarks.notBuilt(accepted(arguments))).isEmpty();
     }
 
     /// The command line that the image's entry point makes of it.

@@ -42,6 +42,10 @@ class ModulesTest {
                         "org.rqlite.security",
                         "org.rqlite.server",
                         "org.rqlite.store",
+                        "org.rqlite.storage.file",
+                        "org.rqlite.storage.gcs",
+                        "org.rqlite.storage.s3",
+                        "org.rqlite.thirdparty.aws",
                         "org.rqlite.thirdparty.bcrypt",
                         "org.rqlite.thirdparty.jetcd",
                         "org.rqlite.thirdparty.ratis");
@@ -54,12 +58,16 @@ class ModulesTest {
         "org.rqlite.security, org.rqlite.api org.rqlite.thirdparty.bcrypt tools.jackson.core java.naming",
         "org.rqlite.store, org.rqlite.api org.rqlite.security org.rqlite.engine org.rqlite.thirdparty.ratis",
         "org.rqlite.http, org.rqlite.api org.rqlite.security io.helidon tools.jackson.core java.logging jdk.management jdk.jfr",
-        "org.rqlite.server, org.rqlite.api org.rqlite.security org.rqlite.store org.rqlite.http org.slf4j tools.jackson.core java. jdk.",
+        "org.rqlite.server, org.rqlite.api org.rqlite.disco.config org.rqlite.security org.rqlite.store org.rqlite.http org.slf4j tools.jackson.core java. jdk.",
         "org.rqlite.disco.config, org.rqlite.api tools.jackson.core",
         "org.rqlite.disco.consul, org.rqlite.api org.rqlite.disco.config io.vertx. com.fasterxml.jackson.core",
         "org.rqlite.disco.dns, org.rqlite.api org.rqlite.disco.config",
         "org.rqlite.disco.dnssrv, org.rqlite.api org.rqlite.disco.config org.dnsjava",
         "org.rqlite.disco.etcd, org.rqlite.api org.rqlite.disco.config org.rqlite.thirdparty.jetcd",
+        "org.rqlite.storage.file, org.rqlite.api",
+        "org.rqlite.storage.gcs, org.rqlite.api java.net.http tools.jackson.core",
+        "org.rqlite.storage.s3, org.rqlite.api org.rqlite.thirdparty.aws",
+        "org.rqlite.thirdparty.aws, org.slf4j java.xml",
         "org.rqlite.thirdparty.jetcd, org.slf4j java. jdk. io.netty. io.vertx.core com.google.common dev.failsafe.core",
         "org.rqlite.thirdparty.ratis, org.slf4j java. jdk."
     })
@@ -69,12 +77,15 @@ class ModulesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "org.rqlite.api, org.rqlite.api org.rqlite.api.disco org.rqlite.api.metrics org.rqlite.api.text",
+        "org.rqlite.api, org.rqlite.api org.rqlite.api.disco org.rqlite.api.metrics org.rqlite.api.storage org.rqlite.api.text",
         "org.rqlite.disco.config, org.rqlite.disco.config",
         "org.rqlite.disco.consul, ''",
         "org.rqlite.disco.dns, ''",
         "org.rqlite.disco.dnssrv, ''",
         "org.rqlite.disco.etcd, ''",
+        "org.rqlite.storage.file, ''",
+        "org.rqlite.storage.gcs, ''",
+        "org.rqlite.storage.s3, ''",
         "org.rqlite.engine, org.rqlite.engine.log org.rqlite.engine.sql org.rqlite.engine.sqlite",
         "org.rqlite.store, org.rqlite.store",
         "org.rqlite.http, org.rqlite.http",
@@ -100,6 +111,10 @@ class ModulesTest {
                 "org.rqlite.http",
                 "org.rqlite.security",
                 "org.rqlite.server",
+                "org.rqlite.storage.file",
+                "org.rqlite.storage.gcs",
+                "org.rqlite.storage.s3",
+                "org.rqlite.thirdparty.aws",
                 "org.rqlite.thirdparty.bcrypt",
                 "org.rqlite.thirdparty.jetcd",
                 "org.rqlite.thirdparty.ratis"

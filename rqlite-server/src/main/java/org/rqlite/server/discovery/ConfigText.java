@@ -10,7 +10,7 @@ import java.util.function.UnaryOperator;
 import org.rqlite.api.TextEncoding;
 
 /// The text behind `-disco-config`: the flag's own, or a file's, with environment variables put in as Go does.
-final class ConfigText {
+public final class ConfigText {
     private static final int LENGTH_MAX = 1 << 20;
     private static final String SPECIAL = "*#$@!?-0123456789"; // variables of one letter
 
@@ -39,7 +39,8 @@ final class ConfigText {
         }
     }
 
-    static String expand(String text, UnaryOperator<String> environment) {
+    /// Puts variables into a text.
+    public static String expand(String text, UnaryOperator<String> environment) {
         var expanded = new StringBuilder();
         var at = 0;
         while (at < text.length()) {

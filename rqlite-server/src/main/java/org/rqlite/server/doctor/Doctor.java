@@ -10,7 +10,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import org.rqlite.api.disco.DiscoveryProvider;
+import org.rqlite.api.storage.StorageProvider;
+import org.rqlite.server.backup.BackupFiles;
 import org.rqlite.server.flags.CommandLine;
 
 /// Runs all checks for one command line; starts nothing.
@@ -45,6 +48,18 @@ public final class Doctor {
                         new TargetCheck(line, own.security()),
                         new DiscoveryCheck(line, own.security(), providers)),
                 CHECK_MAX);
+    }
+
+    /// The same doctor, who looks at the settings of backups, too.
+    ///
+    /// @param files that the flags name
+    /// @param kinds of storage
+    /// @return not run yet
+    public Doctor with(BackupFiles files, Supplier<Map<String, StorageProvider>> kinds) {
+        var all = new ArrayList<>(checks);
+        all.add(new BackupCheck("backup", () -> files.readBackup(kinds)));
+        all.add(new BackupCheck("restore", () -> files.readRestore(kinds)));
+        return new Doctor(all, patience);
     }
 
     /// Looks at everything, side by side.

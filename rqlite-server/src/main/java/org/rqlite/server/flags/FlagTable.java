@@ -277,8 +277,16 @@ final class FlagTable {
     private static final FlagGroup AROUND = new FlagGroup(
             "Backup, restore, change data capture, metrics, profiles",
             List.of(
-                    later("auto-backup", STRING, "", "Path of the settings of automatic backups", "automatic backups"),
-                    later("auto-restore", STRING, "", "Path of the settings of automatic restore", "automatic restore"),
+                    Flag.built(
+                            "auto-backup",
+                            STRING,
+                            "",
+                            "JSON file that says where the leader uploads backups (S3, GCS, a directory) and how often"),
+                    Flag.built(
+                            "auto-restore",
+                            STRING,
+                            "",
+                            "JSON file that says which backup a new cluster begins with; never replaces data"),
                     later(
                             "cdc-config",
                             STRING,

@@ -15,6 +15,7 @@ public final class Usage {
                    rqlited doctor [flags] <data directory>     says what keeps a node from starting or from the others
                    rqlited hash-password                       makes a bcrypt hash for the file of -auth
                    rqlited recover [flags] <data directory>    goes on alone when most nodes, or the database, are lost
+                   rqlited backup verify <file or URL>         checks a backup, and prints its tables and rows
             """;
     private static final String BRIEF = """
             Usage: rqlited [flags] <data directory>
