@@ -98,6 +98,25 @@ class DistributionIT {
     }
 
     @Test
+    void aKindOfStorageCanBeLeftOutOrBeAPlugin() throws Exception {
+        var moved = Distribution.server().copyTo(scratch.resolve("moved"));
+        for (var jar : jars(moved)) {
+            var name = jar.getFileName().toString();
+            if (name.matches("rqlite-(storage-s3|storage-gcs|thirdparty-aws)-.*")) Files.delete(jar);
+            if (name.startsWith("rqlite-storage-file-"))
+                Files.move(jar, moved.plugins().resolve(name));
+        }
+        var backup = LoadFile.make(scratch.resolve("backup"), "t", 1).file();
+
+        assertThat(Distribution.run(scratch, moved.launcher(), "backup", "verify", backup.toString())
+                        .out())
+                .contains("100  t");
+        assertThat(Distribution.run(scratch, moved.launcher(), "backup", "verify", "other://b/db")
+                        .err())
+                .contains("this installation has [file]");
+    }
+
+    @Test
     void resolvesWithAnySubsetOfTheDiscoveryModes() throws Exception {
         var jars = jars(Distribution.server());
         var providers = jars.stream().filter(DistributionIT::isProvider).toList();

@@ -103,7 +103,9 @@ class MigrationGuideIT {
         // where documents have a node
         var port = node.api().replaceFirst(".*:", "");
         Files.writeString(home.resolve(".curlrc"), "connect-to = \"localhost:4001:127.0.0.1:" + port + "\"\n");
-        var blocks = Guide.blocks("operating/backup.md");
+        var blocks = Guide.blocks("operating/backup.md").stream()
+                .filter(block -> Set.of("A copy by hand", "Restoring").contains(block.heading()))
+                .toList();
         var environment = Map.of("CURL_HOME", home.toString());
 
         assertThat(typed(blocks.getFirst(), environment).status()).isZero();

@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.rqlite.it.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.rqlite.it.LoadFile;
+import org.rqlite.it.cluster.Answer;
+import org.rqlite.it.cluster.ClusterNode;
+import org.rqlite.it.cluster.ReadLevel;
+import org.rqlite.it.cluster.TestCluster;
+
+/// Clusters of three and a real MinIO, with leaders that die at the worst moment.
+class BackupFailoverIT {
+    private static Minio minio;
+
+    @TempDir
+    Path home;
+
+    @BeforeAll
+    static void start(@TempDir Path folder) throws IOException {
+        minio = Minio.start(folder);
+    }
+
+    @AfterAll
+    static void stop() {
+        if (minio != null) minio.close();
+    }
+
+    @Test
+    void aLeaderKilledDuringAnUploadLeavesTheLastBackupUsableAndTheNextOneComplete() throws IOException {
+        var direct = Rqlited.settings(home, Rqlited.inBucket(minio.endpoint(), "killed"));
+        try (var dam = new Dam(minio.port());
+                var cluster = Rqlited.launch(
+                        3,
+                        "-auto-backup",
+                        Rqlited.settings(home, "'interval': '300ms', " + Rqlited.inBucket(dam.endpoint(), "killed")))) {
+            cluster.awaitReady();
+            write(cluster, "CREATE TABLE IF NOT EXISTS first AS SELECT 1");
+            cluster.eventually(() -> assertThat(logs(cluster)).contains("completed auto upload"));
+            dam.holdAfter(9 << 20); // one part is stored, the second is on its way
+            write(cluster, "CREATE TABLE IF NOT EXISTS second AS SELECT randomblob(12000000)");
+            dam.awaitHolding();
+
+            cluster.leader().crash();
+
+            assertThat(minio.unfinishedUploads("killed")).isPositive();
+            assertThat(Rqlited.verify("-config", direct).said())
+                    .contains("sha256       ok", "quick_check  ok", "1  first")
+                    .doesNotContain("second");
+
+            dam.open();
+
+            cluster.eventually(
+                    () -> assertThat(logs(cluster)).containsPattern("completed auto upload of \\d{8} bytes"));
+            assertThat(Rqlited.verify("-config", direct).said())
+                    .contains("sha256       ok", "quick_check  ok", "1  first", "1  second");
+            cluster.eventually(
+                    () -> assertThat(minio.unfinishedUploads("killed")).isZero());
+            assertThat(logs(cluster) + Rqlited.get(cluster.leader(), "/status")).doesNotContain(Minio.SECRET);
+            cluster.eventually(() -> assertOnlyTheLeaderLooks(cluster));
+        }
+    }
+
+    private static void assertOnlyTheLeaderLooks(TestCluster cluster) {
+        var follower = cluster.followers().stream()
+                .filter(ClusterNode::alive)
+                .findAny()
+                .orElseThrow();
+        var before = Rqlited.backups(follower, "unchanged");
+        var turns = Rqlited.backups(cluster.leader(), "unchanged");
+        cluster.eventually(
+                () -> assertThat(Rqlited.backups(cluster.leader(), "unchanged")).isGreaterThan(turns + 2));
+        assertThat(Rqlited.backups(follower, "unchanged")).isEqualTo(before);
+    }
+
+    @Test
+    void s15ARestoreOutlivesItsLeaderAndIsNotRepeated() throws IOException {
+        minio.client()
+                .putObject(
+                        request -> request.bucket(Minio.BUCKET).key("db"),
+                        LoadFile.make(home.resolve("db"), "t", 3).file());
+        try (var dam = new Dam(minio.port())) {
+            dam.holdAfter(1 << 20);
+            var file = Rqlited.settings(
+                    home, "'timeout': '5m', 'interval': '1h', " + Rqlited.inBucket(dam.endpoint(), "db"));
+            try (var cluster = Rqlited.launch(3, "-auto-restore", file, "-auto-backup", file)) {
+                dam.awaitHolding();
+                var first = cluster.leader();
+                assertThat(cluster.followers().getFirst().client().write("CREATE TABLE early(x)"))
+                        .isNotInstanceOf(Answer.Done.class);
+                assertThat(cluster.nodes()).noneMatch(ClusterNode::ready);
+
+                first.crash();
+                dam.open();
+                cluster.awaitReady();
+
+                cluster.nodes().stream().filter(ClusterNode::alive).forEach(node -> assertRows(node, "300"));
+                write(cluster, "DELETE FROM t WHERE i > 7");
+                cluster.restart(first);
+                cluster.eventually(() -> assertRows(first, "7"));
+                assertThat(Rqlited.status(first, "auto_restore", "state")).isEqualTo("skipped");
+
+                // the leader last, when it has no majority any more
+                cluster.followers().forEach(ClusterNode::terminate);
+                var last = cluster.nodes().stream()
+                        .filter(ClusterNode::alive)
+                        .findAny()
+                        .orElseThrow();
+                cluster.eventually(() -> assertThat(last.ready()).isFalse());
+                assertThat(last.terminate()).isZero();
+                assertThat(Rqlited.verify("-config", file).said())
+                        .contains("sha256       ok", " 7  t")
+                        .doesNotContain("early");
+            }
+        }
+    }
+
+    private static void assertRows(ClusterNode node, String count) {
+        assertThat(node.query("SELECT count(*) FROM t", ReadLevel.NONE)).containsExactly(List.of(count));
+    }
+
+    private static void write(TestCluster cluster, String sql) {
+        cluster.eventually(() -> cluster.leader().execute(sql));
+    }
+
+    private static String logs(TestCluster cluster) {
+        return cluster.nodes().stream().map(ClusterNode::log).collect(Collectors.joining());
+    }
+}
