@@ -14,6 +14,7 @@ final class UploadLoop {
     private static final long RETRY_CAP_SECONDS_MIN = 30;
     private static final long RETRY_CAP_SECONDS_MAX = 600;
     private static final Duration LAST_MAX = Duration.ofSeconds(20); // Kubernetes kills after 30 unless told otherwise
+    private static final Duration GRACE = Duration.ofSeconds(5); // for an upload that is under way, and its checksum
     private static final Duration END_MAX = Duration.ofSeconds(3);
     // when a whole cluster is stopped, the leader may lose its majority before its own turn comes
     private static final Duration LEAD_LASTS = Duration.ofMinutes(1);
@@ -23,6 +24,7 @@ final class UploadLoop {
     private final Duration interval;
     private final Thread worker = Thread.ofPlatform().daemon().name("uploader").unstarted(this::run);
     private volatile long leadEnds = System.nanoTime(); // until then this node counts as the last leader
+    private volatile long graceEnds; // set before stopping
     private volatile boolean stopping;
     private boolean owesLast; // the stopping thread's
 
@@ -52,7 +54,7 @@ final class UploadLoop {
                 .orElse(interval);
         var due = System.nanoTime() + (age.isNegative() ? interval : interval.minus(age)).toNanos();
         var failures = 0;
-        while (calledOff().isEmpty()) {
+        while (!stopping && leads()) {
             var now = System.nanoTime();
             if (due - now > 0) {
                 LockSupport.parkNanos(Math.min(due - now, LOOK_NANOS));
@@ -72,7 +74,7 @@ final class UploadLoop {
     }
 
     private Optional<String> calledOff() {
-        if (stopping) return Optional.of("the node is stopping");
+        if (stopping) return Optional.of("the node is stopping").filter(_ -> System.nanoTime() - graceEnds > 0);
         return leads() ? Optional.empty() : Optional.of("this node no longer leads");
     }
 
@@ -84,9 +86,10 @@ final class UploadLoop {
         return leads;
     }
 
-    /// Ends what is under way; to be called before leadership is handed over.
+    /// Begins no more uploads; to be called before leadership is handed over.
     void beginStop() {
         owesLast = leads() || leadEnds - System.nanoTime() > 0;
+        graceEnds = System.nanoTime() + (owesLast ? GRACE.toNanos() : 0);
         stopping = true;
         LockSupport.unpark(worker);
     }

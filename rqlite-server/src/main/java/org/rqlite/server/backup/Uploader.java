@@ -26,6 +26,7 @@ final class Uploader {
     private final UploadReport report;
     private final InstantSource clock;
     private Known known = new Known("", "", -1);
+    private boolean untidy; // the known backup may lack its checksum, or old ones may be left
     private boolean readable; // a look at the storage has ever succeeded
     private boolean blind; // the last look at the storage failed, and the log has said so
 
@@ -62,8 +63,9 @@ final class Uploader {
                 report.skipped.increment();
             } else {
                 copy(now, calledOff);
-                tidy(now, calledOff);
+                untidy = true;
             }
+            if (untidy) tidy(now, calledOff);
             return true;
         } catch (IOException | RuntimeException e) { // whatever it is, backups must go on
             report.failed(Errand.reason(e));
@@ -117,6 +119,7 @@ final class Uploader {
                         .putText(current.name() + Storage.SUM_SUFFIX, Sha256.line(current.sha256(), current.name()));
                 return catalog.prune(spool.settings().keep(), current.name(), now);
             });
+            untidy = false;
             report.deleted.add(deleted);
             if (deleted > 0) LOG.log(Level.INFO, "deleted old backups, count=" + deleted);
         } catch (IOException e) {
