@@ -33,6 +33,7 @@ import org.rqlite.store.peer.PeerHandler;
 import org.rqlite.store.peer.Question;
 import org.rqlite.store.raft.RaftNode;
 import org.rqlite.store.read.ReadIndex;
+import org.rqlite.store.read.ReadLevels;
 import org.rqlite.store.request.LocalDatabase;
 import org.rqlite.store.room.RoomWatch;
 import org.rqlite.store.room.SortGuard;
@@ -57,6 +58,7 @@ final class PeerRequestHandler implements PeerHandler {
     /// What answers once the store is open.
     ///
     /// @param raft the consensus layer
+    /// @param levels knows whether this node restores
     /// @param forming dealings with the cluster
     /// @param book of addresses
     /// @param database serves requests here and nowhere else
@@ -69,6 +71,7 @@ final class PeerRequestHandler implements PeerHandler {
     record Open(
             RaftNode raft,
             ReadIndex readIndex,
+            ReadLevels levels,
             ClusterMembership forming,
             AddressBook book,
             LocalDatabase database,
@@ -152,7 +155,10 @@ final class PeerRequestHandler implements PeerHandler {
             counters.asked(question);
             return CompletableFuture.completedFuture(ofTheLog(now, from, question));
         }
-        if (now != null && question instanceof Question.ReadIndex(var cluster) && isIn(now, cluster)) {
+        if (now != null
+                && question instanceof Question.ReadIndex(var cluster)
+                && isIn(now, cluster)
+                && !now.levels().isRestoring()) {
             counters.asked(question);
             return now.readIndex()
                     .readIndex()
@@ -194,6 +200,7 @@ final class PeerRequestHandler implements PeerHandler {
                 new Answer.Meta(
                         leader(now), raft.commitIndex(), raft.applied().at().index(), raft.term(), version);
             case Question.Term(var cluster) -> new Answer.TermIs(isIn(now, cluster), raft.term());
+            case Question.ReadIndex _ when now.levels().isRestoring() -> new Answer.Refused("store not ready");
             case Question.ReadIndex(var cluster) ->
                 isIn(now, cluster)
                         ? readIndex(now, from.member().id())

@@ -2,18 +2,13 @@
 package org.rqlite.store;
 
 import java.time.Duration;
-import java.util.List;
-import org.rqlite.api.ConsistencyLevel;
-import org.rqlite.api.Database;
 import org.rqlite.api.DatabaseException;
 import org.rqlite.api.DatabaseSource;
-import org.rqlite.api.ReadPolicy;
 import org.rqlite.api.RefusedException;
-import org.rqlite.api.Request;
-import org.rqlite.api.Statement;
 import org.rqlite.engine.sqlite.SqliteEngine;
 import org.rqlite.store.load.LocalLoads;
 import org.rqlite.store.raft.RaftNode;
+import org.rqlite.store.read.LeaderQuestion;
 import org.rqlite.store.read.ReadLevels;
 
 /// Gives a new cluster its first database, never in the place of anything that was written (S15).
@@ -27,14 +22,14 @@ public final class Restore {
     private final SqliteEngine engine;
     private final ReadLevels levels;
     private final LocalLoads loads;
-    private final Database cluster;
+    private final LeaderQuestion leader;
 
-    Restore(RaftNode node, SqliteEngine engine, ReadLevels levels, LocalLoads loads, Database cluster) {
+    Restore(RaftNode node, SqliteEngine engine, ReadLevels levels, LocalLoads loads, LeaderQuestion leader) {
         this.node = node;
         this.engine = engine;
         this.levels = levels;
         this.loads = loads;
-        this.cluster = cluster;
+        this.leader = leader;
     }
 
     /// What a node is to do.
@@ -57,16 +52,8 @@ public final class Restore {
             var leads = node.isReadyLeader(); // first: only then is all applied that earlier leaders acknowledged
             if (hasData()) return Turn.HAS_DATA;
             if (leads) return Turn.LOAD;
-            if (node.leaderId().isEmpty() || node.isLeader()) return Turn.WAIT;
-            var read = new Request(
-                    Request.Kind.QUERY,
-                    List.of(Statement.of("SELECT 1")),
-                    false,
-                    ReadPolicy.of(ConsistencyLevel.WEAK),
-                    ANSWER_MAX,
-                    ANSWER_MAX);
-            var _ = cluster.run(read, new Probe(engine)); // refused by a leader that restores
-            levels.catchUp(ANSWER_MAX);
+            // refused by a leader that restores; unlike a read it needs no user
+            if (!node.awaitApplied(leader.ask(ANSWER_MAX), ANSWER_MAX)) return Turn.WAIT;
             return hasData() ? Turn.HAS_DATA : Turn.SERVED_EMPTY;
         } catch (DatabaseException _) {
             return Turn.WAIT;

@@ -200,6 +200,7 @@ record RunningParts(
                 handler.open(new PeerRequestHandler.Open(
                         raft,
                         readIndex,
+                        levels,
                         forming,
                         book,
                         local,
@@ -219,7 +220,7 @@ record RunningParts(
                         new Services(everywhere, backups, loads, cluster, verifier),
                         cluster,
                         copies,
-                        new Restore(raft, parts.engine(), levels, taken, everywhere),
+                        new Restore(raft, parts.engine(), levels, taken, new LeaderQuestion(leadership, client)),
                         verifier,
                         rooms,
                         counters);

@@ -73,6 +73,10 @@ class RestoreTest {
             awaitTurn(node, Restore.Turn.SERVED_EMPTY);
             lead(node);
             awaitTurn(node, Restore.Turn.LOAD);
+            StoreCluster.eventually(() -> {
+                lead(node);
+                assertThat(other.store().restore().turn()).isEqualTo(Restore.Turn.WAIT);
+            });
             var backup = backup();
 
             StoreCluster.eventually(() -> assertThatThrownBy(

@@ -79,6 +79,21 @@ class AutoRestoreIT {
     }
 
     @Test
+    void aFollowerNeedsNoUserToLearnThatTheClusterBeginsEmpty() throws IOException {
+        var users = Files.writeString(
+                home.resolve("users"), Rqlited.json("[{'username': '*', 'perms': ['join', 'ready', 'status']}]"));
+        var file = Rqlited.settings(home, "'continue_on_failure': true, " + Rqlited.inFile(home.resolve("none")));
+        try (var cluster = Rqlited.launch(2, "-auth", users.toString(), "-auto-restore", file)) {
+            cluster.awaitReady();
+
+            assertThat(cluster.nodes())
+                    .extracting(node -> Rqlited.status(node, "auto_restore", "state"))
+                    .contains("failed")
+                    .isSubsetOf("failed", "skipped");
+        }
+    }
+
+    @Test
     void verifyFailsForWhatIsDamagedOrEmpty() throws Exception {
         var file = LoadFile.make(home.resolve("db"), "t", 1).file();
         var damaged = Files.readAllBytes(file);

@@ -60,7 +60,7 @@ public final class ReadLevels {
             case WEAK, AUTO -> requireReadyLeader();
             case LINEARIZABLE -> {
                 if (restoring) throw new NotReadyException();
-                catchUp(policy.linearizableTimeout());
+                linearizable.await(policy.linearizableTimeout());
             }
             case STRONG -> {
                 return false;
@@ -87,13 +87,6 @@ public final class ReadLevels {
                         .<DatabaseException>map(NotLeaderException::new)
                         .orElseGet(LeaderNotFoundException::new);
         }
-    }
-
-    /// Returns once this node has applied all that was committed before the call.
-    ///
-    /// @throws DatabaseException if it has not in time
-    public void catchUp(Duration timeout) {
-        linearizable.await(timeout);
     }
 
     public boolean isRestoring() {
