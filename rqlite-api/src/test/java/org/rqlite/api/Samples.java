@@ -2,6 +2,7 @@
 package org.rqlite.api;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.lang.module.ModuleReader;
 import java.lang.reflect.Array;
@@ -9,6 +10,7 @@ import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -98,6 +100,8 @@ final class Samples {
         if (type == boolean.class) return true;
         if (type == Duration.class) return Duration.ofSeconds(1);
         if (type == Instant.class) return Instant.EPOCH;
+        if (type == Path.class) return Path.of("a");
+        if (type == InputStream.class) return System.in; // the same each time; nobody reads it
         if (type == UUID.class) return new UUID(1, 2);
         if (type == OptionalLong.class) return OptionalLong.of(1);
         if (type == Bytes.class) return Bytes.copyOf(new byte[] {1});
