@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rqlite.api.Formation;
+import org.rqlite.api.Formation.JoinOutcome;
 import org.rqlite.api.Peer;
 import org.rqlite.api.Readiness;
 import org.rqlite.testkit.Ports;
@@ -81,8 +82,11 @@ class JoiningTest {
         var comment = "/* " + "x".repeat(900_000) + " */"; // so that the log is not applied at one stroke
         for (var i = 0; i < 30; i++) cluster.awaitLeader().execute("INSERT INTO t VALUES(2) " + comment);
         var fourth = cluster.add().open();
+        // again, as a server does: the leader may change while it sends so much
         var joining = Thread.ofVirtual()
-                .start(() -> fourth.store().formation().join(follower().address(), WAIT));
+                .start(() -> StoreCluster.eventually(() -> assertThat(
+                                fourth.store().formation().join(follower().address(), WAIT))
+                        .isInstanceOf(JoinOutcome.Joined.class)));
 
         var end = System.nanoTime() + StoreCluster.LONG.toNanos();
         var ready = false; // asked without a pause: the moment is short
