@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rqlite.api.DatabaseException;
+import org.rqlite.api.Diagnostic;
 import org.rqlite.api.Formation;
 import org.rqlite.api.Readiness;
 import org.rqlite.api.RefusedException;
@@ -139,6 +140,29 @@ class DeparturesTest {
         cluster.awaitEverywhere("SELECT x FROM t", "row 1");
     }
 
+    /// It asks for votes, and the leader tells it to close its log.
+    @Test
+    void aNodeThatWasRemovedWhileItWasDownStaysUpAndReports() {
+        var leader = cluster.awaitLeader();
+        var gone = other(leader);
+        cluster.awaitEverywhere("SELECT count(*) FROM t", "row 0");
+        gone.crash();
+        leader.store().services().cluster().remove(gone.id, WAIT);
+
+        gone.open();
+
+        var last = raftFact(gone, "last_log_index");
+        for (var closed : List.of(true, false, true)) {
+            StoreCluster.eventually(() -> assertThat(raftFact(gone, "state").equals(Diagnostic.of("Shutdown")))
+                    .isEqualTo(closed));
+        }
+        StoreCluster.eventually(
+                () -> assertThat(raftFact(gone, "last_log_index")).isEqualTo(last));
+        assertThat(gone.store().services().cluster().readiness(false, WAIT))
+                .isEqualTo(new Readiness.NoLeader("this node was removed from the cluster"));
+        assertThat(gone.halts).isEmpty();
+    }
+
     @Test
     void aLiveFollowerIsRemovedAndStaysUp() {
         var leader = cluster.awaitLeader();
@@ -217,5 +241,11 @@ class DeparturesTest {
                 .filter(node -> !excluded.contains(node))
                 .findFirst()
                 .orElseThrow();
+    }
+
+    private static Diagnostic raftFact(ClusterNode node, String name) {
+        var store = (Diagnostic.Section) node.store().report();
+        var raft = (Diagnostic.Section) store.facts().get("raft");
+        return raft.facts().get(name);
     }
 }

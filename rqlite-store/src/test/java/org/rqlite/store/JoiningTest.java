@@ -12,7 +12,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rqlite.api.Formation;
-import org.rqlite.api.Formation.JoinOutcome;
 import org.rqlite.api.Peer;
 import org.rqlite.api.Readiness;
 import org.rqlite.testkit.Ports;
@@ -86,7 +85,7 @@ class JoiningTest {
         var joining = Thread.ofVirtual()
                 .start(() -> StoreCluster.eventually(() -> assertThat(
                                 fourth.store().formation().join(follower().address(), WAIT))
-                        .isInstanceOf(JoinOutcome.Joined.class)));
+                        .isInstanceOf(Formation.JoinOutcome.Joined.class)));
 
         var end = System.nanoTime() + StoreCluster.LONG.toNanos();
         var ready = false; // asked without a pause: the moment is short

@@ -4,8 +4,6 @@ package org.rqlite.store.raft;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
-import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.raftlog.RaftLog;
 import org.rqlite.engine.log.TermIndex;
 
 /// How this node stands in its group: whether it leads, and whether the leader that it knows can be used. Any thread.
@@ -53,22 +51,19 @@ final class GroupStanding implements Standing {
         var term = division.getInfo().getCurrentTerm();
         var leader = Optional.ofNullable(division.getInfo().getLeaderId()).map(Object::toString);
         if (leader.isEmpty()) return Optional.empty();
-        var serves = leader.get().equals(self) ? readyTerm().equals(OptionalLong.of(term)) : hasBegun(division, term);
+        var serves = leader.get().equals(self) ? readyTerm().equals(OptionalLong.of(term)) : hasBegun(here.get(), term);
         return serves && division.getInfo().getCurrentTerm() == term ? leader : Optional.empty();
     }
 
-    private boolean hasBegun(RaftServer.Division division, long term) {
-        var log = division.getRaftLog();
+    private boolean hasBegun(Group here, long term) {
         var newest = applied.get().term() == term;
-        if (!arrived) arrived = newest && hasCaughtUp(log);
+        if (!arrived) arrived = newest && hasCaughtUp(here);
         if (newest || !arrived) return arrived;
-        var committed = log.getTermIndex(log.getLastCommittedIndex());
-        return committed != null && committed.getTerm() == term;
+        return here.committedEntry().filter(at -> at.term() == term).isPresent();
     }
 
-    private boolean hasCaughtUp(RaftLog log) {
-        var last = log.getLastEntryTermIndex();
-        wanted = Math.min(wanted, last == null ? -1 : last.getIndex());
+    private boolean hasCaughtUp(Group here) {
+        wanted = Math.min(wanted, here.lastEntry().map(TermIndex::index).orElse(-1L));
         return applied.get().index() >= wanted;
     }
 }

@@ -204,7 +204,7 @@ public final class RaftNode implements AutoCloseable {
     /// @return as far as it can be told; a closed node is `Shutdown`
     public RaftView view() {
         return server.group()
-                .map(group -> RaftView.of(group.division(), apply.clean(), proposer.waiting()))
+                .map(group -> RaftView.of(group, apply.clean(), proposer.waiting()))
                 .orElseGet(() -> RaftView.outside(apply.clean()));
     }
 

@@ -62,12 +62,11 @@ public record RaftView(
                 Role.FOLLOWER, Optional.empty(), 0, snapshot, 0, -1, snapshot, List.of(), Optional.empty(), 0);
     }
 
-    static RaftView of(RaftServer.Division division, TermIndex snapshot, int waiting) {
+    static RaftView of(Group group, TermIndex snapshot, int waiting) {
+        var division = group.division();
         var info = division.getInfo();
         var log = division.getRaftLog();
-        var last = Optional.ofNullable(log.getLastEntryTermIndex())
-                .map(at -> new TermIndex(at.getTerm(), at.getIndex()))
-                .orElse(snapshot);
+        var last = group.lastEntry().orElse(snapshot);
         return new RaftView(
                 role(division),
                 Optional.ofNullable(info.getLeaderId()).map(Object::toString),
