@@ -18,7 +18,8 @@ import org.rqlite.it.fault.Command;
 
 /// The files of a small Debian that can boot, made of its packages once a build.
 public final class DebianArchive {
-    private static final Duration LONGEST = Duration.ofMinutes(3);
+    // a download and most of a minute of one processor, which it shares with the other tests
+    private static final Duration LONGEST = Duration.ofMinutes(15);
 
     private DebianArchive() {}
 
@@ -47,6 +48,7 @@ public final class DebianArchive {
                         "--quiet",
                         "--format=tar",
                         "--variant=required",
+                        "--dpkgopt=force-unsafe-io", // or it syncs each file, and holds up every node that does
                         "--include=systemd-sysv",
                         release,
                         part.toString()));
