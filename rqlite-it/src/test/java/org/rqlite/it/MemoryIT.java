@@ -85,7 +85,7 @@ class MemoryIT {
         }
     }
 
-    /// What `docs/operating/container.md` calls the least: half of it is heap.
+    /// What `docs/operating/container.md` calls the least.
     @Test
     void halfAGigabyteIsEnoughToServeBackUpAndLoad() throws Exception {
         try (var node = new TestNode(temp.resolve("data")).start("-XX:MaxRAM=" + LEAST_MEGABYTES + "m");
@@ -108,7 +108,9 @@ class MemoryIT {
                         .contains("results");
                 assertThat(node.client().query("SELECT count(*) FROM big")).isEqualTo(List.of(List.of("60000")));
             }
-            assertThat(mostMemoryMegabytes(node)).isLessThan(LEAST_MEGABYTES);
+            var most = mostMemoryMegabytes(node);
+            System.out.println("smallest node: peak_megabytes=" + most);
+            assertThat(most).isLessThan(LEAST_MEGABYTES);
         }
     }
 

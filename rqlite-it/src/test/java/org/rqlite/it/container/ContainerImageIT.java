@@ -74,6 +74,23 @@ class ContainerImageIT {
         engine.run("kill", "second");
     }
 
+    @Test
+    void theHeapFitsTheContainer() throws Exception {
+        var http = "127.0.0.1:" + Ports.free();
+        var client = new NodeClient(http);
+        detached(
+                "small",
+                List.of("--memory=512m", "--hostname=small", "--volume=small:/rqlite/file"),
+                http,
+                "127.0.0.1:" + Ports.free());
+        awaitReady("small", client);
+
+        var heap = client.get("/status?key=runtime.heap_max", READY_MAX).body().strip();
+
+        assertThat(Long.parseLong(heap) >> 20).isBetween(190L, 206L);
+        engine.run("kill", "small");
+    }
+
     /// As the guide starts them, but on this machine's network, so with ports of their own.
     @Test
     void threeOfThemFormAClusterAndOneMoreJoins() throws Exception {

@@ -50,10 +50,12 @@ public final class RaftSettings {
         RaftServerConfigKeys.Log.Appender.setBufferByteLimit(p, SizeInBytes.valueOf(RECORD_BYTES_MAX));
         RaftServerConfigKeys.Log.setWriteBufferSize(p, SizeInBytes.valueOf(10 << 20)); // above a record, and 8 bytes
         GrpcConfigKeys.setMessageSizeMax(p, SizeInBytes.valueOf(16 << 20));
-        RaftServerConfigKeys.Log.setSegmentSizeMax(p, SizeInBytes.valueOf(32 << 20)); // the unit of purging (S14)
+        // the unit of purging (S14); up to three are on the heap
+        var segment = Math.clamp(Runtime.getRuntime().maxMemory() / 32, 8 << 20, 32 << 20);
+        RaftServerConfigKeys.Log.setSegmentSizeMax(p, SizeInBytes.valueOf(segment));
         RaftServerConfigKeys.Log.setPreallocatedSize(p, SizeInBytes.valueOf(4 << 20));
         RaftServerConfigKeys.Log.setSegmentCacheNumMax(p, 2);
-        RaftServerConfigKeys.Log.setSegmentCacheSizeMax(p, SizeInBytes.valueOf(64 << 20));
+        RaftServerConfigKeys.Log.setSegmentCacheSizeMax(p, SizeInBytes.valueOf(2L * segment));
         RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(p, true); // or one dead follower stops purging for ever
         RaftServerConfigKeys.Log.setPurgePreservationLogNum(p, ENTRIES_KEPT);
         RaftServerConfigKeys.Log.setPurgeGap(p, 1); // an entry may be a megabyte (S14)
