@@ -17,8 +17,7 @@ import org.rqlite.api.text.GoDuration;
 import org.rqlite.store.Store;
 
 /// What `-auto-backup` and `-auto-restore` add to a node; without them only metrics that stay as they are. For the
-/// thread that starts
-/// and stops the node.
+/// thread that starts and stops the node.
 public final class AutoBackups implements AutoCloseable {
     private final Optional<BackupSettings> backup;
     private final Optional<BackupSettings> restore;

@@ -19,8 +19,7 @@ import org.rqlite.api.storage.Storage;
 import org.rqlite.store.Holdings;
 
 /// Writes a copy of this node's database into a file. While it is read the node takes no snapshot, so a slow storage
-/// must not
-/// set the pace.
+/// must not set the pace.
 ///
 /// @param backups copies it
 /// @param holdings knows the room

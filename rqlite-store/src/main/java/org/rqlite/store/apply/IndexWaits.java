@@ -16,7 +16,7 @@ public final class IndexWaits {
         this.deadlines = deadlines;
     }
 
-    /// IndexWaits until an entry is applied.
+    /// Waits until an entry is applied.
     ///
     /// @return whether it is
     public boolean applied(long index, Duration timeout) {

@@ -325,8 +325,7 @@ public final class RaftNode implements AutoCloseable {
     }
 
     /// Ratis learns how far a follower is from its answers to entries alone, and hands over to nobody of whom it does
-    /// not
-    /// know: to none that has restarted while nothing was written.
+    /// not know: to none that has restarted while nothing was written.
     private void learnHowFarAllAre(Group group) {
         var record = applied().record();
         if (record.isEmpty() || Followers.of(group.division()).stream().allMatch(one -> one.matchIndex() >= 0)) return;
@@ -343,7 +342,7 @@ public final class RaftNode implements AutoCloseable {
         appenders.tell(follower);
     }
 
-    /// IndexWaits until an entry is applied here; returns whether it is.
+    /// Waits until an entry is applied here; returns whether it is.
     ///
     /// @param index of the entry
     /// @param timeout longest wait
