@@ -50,11 +50,12 @@ public final class FolderLock implements AutoCloseable {
     }
 
     /// Who holds a folder. Not for a process that may hold it itself: closing the file would cost it the lock.
+    /// One thread at a time: the JVM refuses two tries of one lock.
     ///
     /// @param dataFolder need not exist
     /// @return the id of the process; empty if nobody does
     /// @throws IOException if the folder cannot be read
-    public static Optional<String> holder(Path dataFolder) throws IOException {
+    public static synchronized Optional<String> holder(Path dataFolder) throws IOException {
         var file = dataFolder.resolve("lock");
         if (!Files.exists(file)) return Optional.empty();
         try (var channel = FileChannel.open(file, WRITE);

@@ -7,7 +7,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,6 +56,17 @@ class FolderLockTest {
                     .hasMessageContainingAll(folder.toString(), "in use by process " + child.pid() + ": stop");
         } finally {
             child.destroyForcibly().waitFor(20, TimeUnit.SECONDS);
+        }
+    }
+
+    @Test
+    void manyThreadsMayAskWhoHoldsIt() throws Exception {
+        FolderLock.take(folder).close();
+        Callable<Optional<String>> asking = () -> FolderLock.holder(folder);
+
+        try (var threads = Executors.newFixedThreadPool(4)) {
+            for (var answer : threads.invokeAll(Collections.nCopies(5_000, asking)))
+                assertThat(answer.get()).isEmpty();
         }
     }
 
