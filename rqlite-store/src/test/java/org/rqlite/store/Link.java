@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
+import org.rqlite.store.wait.Polling;
 
 /// The way from one node to another over loopback, which can be cut: then bytes stay on the way, as when a
 /// cable is
@@ -27,6 +28,7 @@ final class Link implements AutoCloseable {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     private volatile long delayNanos;
+    private volatile Duration handshake = Duration.ZERO;
     private boolean cut; // guarded by lock
     private boolean closed; // guarded by lock
 
@@ -66,6 +68,11 @@ final class Link implements AutoCloseable {
     /// Bytes on the way arrive.
     void heal() {
         set(false);
+    }
+
+    /// From now on a new connection carries nothing for so long.
+    void delayHandshakes(Duration time) {
+        handshake = time;
     }
 
     /// From now on bytes take so long, each way.
@@ -110,6 +117,7 @@ final class Link implements AutoCloseable {
 
     private void lead(Socket from) {
         try {
+            Polling.until(() -> false, handshake);
             awaitOpen();
             var to = new Socket();
             sockets.add(to);

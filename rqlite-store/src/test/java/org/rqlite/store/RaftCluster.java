@@ -34,6 +34,7 @@ final class RaftCluster implements AutoCloseable {
     private final Path folder;
     private final Map<String, RaftMember> members = new LinkedHashMap<>();
     private final Map<String, Link> links = new ConcurrentHashMap<>(); // by "from>to"
+    private final Map<String, String> heirs = new ConcurrentHashMap<>();
 
     RaftCluster(Path folder) {
         this.folder = folder;
@@ -105,11 +106,17 @@ final class RaftCluster implements AutoCloseable {
 
     /// From now on a round trip between two nodes takes so long.
     void slow(Duration roundTrip) {
-        for (var from : members.keySet()) {
-            for (var to : members.keySet()) {
-                if (!from.equals(to)) link(from, to).delay(roundTrip.dividedBy(2));
-            }
-        }
+        allLinks().forEach(link -> link.delay(roundTrip.dividedBy(2)));
+    }
+
+    /// From now on it takes so long to connect.
+    void slowHandshakes(Duration time) {
+        allLinks().forEach(link -> link.delayHandshakes(time));
+    }
+
+    /// From now on whoever dials the one gets the other.
+    void passAddress(RaftMember gone, RaftMember heir) {
+        heirs.put(gone.id, heir.id);
     }
 
     void heal() {
@@ -118,7 +125,7 @@ final class RaftCluster implements AutoCloseable {
 
     /// The address under which `from` finds `to`.
     Optional<String> address(String from, String to) {
-        return Optional.of(link(from, to).address());
+        return Optional.of(link(from, heirs.getOrDefault(to, to)).address());
     }
 
     /// The node `to`, if `from` reaches it.
@@ -146,7 +153,7 @@ final class RaftCluster implements AutoCloseable {
     }
 
     static void eventually(String what, java.util.function.BooleanSupplier condition) {
-        assertThat(Polling.until(condition, RaftMember.LONG)).as(what).isTrue();
+        assertThat(Polling.until(condition, StoreCluster.LONG)).as(what).isTrue();
     }
 
     @Override
@@ -184,6 +191,10 @@ final class RaftCluster implements AutoCloseable {
 
     private Link link(String from, String to) {
         return links.computeIfAbsent(from + ">" + to, _ -> Link.to(member(to).port));
+    }
+
+    private Stream<Link> allLinks() {
+        return members.values().stream().map(this::around).flatMap(List::stream);
     }
 
     private List<Link> around(RaftMember member) {

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
@@ -27,7 +29,9 @@ final class StoreCluster implements AutoCloseable {
 
     private final Path folder;
     private final List<ClusterNode> nodes = new CopyOnWriteArrayList<>();
-    private final Links links = new Links(number -> node(number).port());
+    private final Map<Integer, Integer> heirs = new ConcurrentHashMap<>();
+    private final Links links =
+            new Links(number -> node(heirs.getOrDefault(number, number)).port());
 
     private StoreCluster(Path folder) {
         this.folder = folder;
@@ -163,6 +167,11 @@ final class StoreCluster implements AutoCloseable {
     /// Cuts one direction: `from` cannot open or use connections to `to`.
     void cut(ClusterNode from, ClusterNode to) {
         links.cut(from.number, to.number);
+    }
+
+    /// From now on new connections to the address of one node lead to another, as a name does that is out of date.
+    void passAddress(ClusterNode node, ClusterNode heir) {
+        heirs.put(node.number, heir.number);
     }
 
     void heal() {

@@ -10,11 +10,13 @@ import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.rqlite.api.disco.HostPort;
 
 /// Finds the sockets behind an address, whoever answers first in front: a name may have addresses of both families of
@@ -26,27 +28,30 @@ public final class SocketSearch {
     private static final int CONNECT_MILLIS = 2000;
 
     private final Consumer<List<InetSocketAddress>> found;
-    private final AtomicLong last = new AtomicLong(); // number of the last search: only its outcome counts
+    private final SharedSearches searches;
+    // only the outcome of this one counts
+    private final AtomicReference<@Nullable Future<?>> last = new AtomicReference<>();
 
-    /// @param found told of each outcome: at least one socket, unresolved if the name has no address now
-    public SocketSearch(Consumer<List<InetSocketAddress>> found) {
+    /// @param searches of all connections
+    /// @param found told of each outcome: no socket if the name has no address now. gRPC must not get the name
+    /// then,
+    ///     or it looks it up on a thread that carries other connections
+    public SocketSearch(SharedSearches searches, Consumer<List<InetSocketAddress>> found) {
+        this.searches = searches;
         this.found = found;
     }
 
-    /// Starts a search; the outcome of an earlier one is no longer told.
+    /// Starts a search, unless it is under way; the outcome of one for another address is no longer told.
     ///
     /// @param address of a node
+    @SuppressWarnings("ReferenceEquality") // the very same search
     public void look(HostPort address) {
-        var number = last.incrementAndGet();
-        var known = literal(address.host());
-        if (known.isPresent()) {
-            found.accept(List.of(new InetSocketAddress(known.get(), address.port())));
-            return;
-        }
-        // a platform thread: the resolver blocks in native code
-        Thread.ofPlatform().daemon().name("dial-" + address.text()).start(() -> {
-            var sockets = answeringFirst(sockets(address));
-            if (last.get() == number) found.accept(sockets);
+        var search = literal(address.host())
+                .map(host -> CompletableFuture.completedFuture(List.of(new InetSocketAddress(host, address.port()))))
+                .orElseGet(() -> searches.of(address));
+        if (search == last.getAndSet(search)) return;
+        var _ = search.thenAccept(sockets -> {
+            if (search == last.get()) found.accept(sockets);
         });
     }
 
@@ -68,11 +73,12 @@ public final class SocketSearch {
         }
     }
 
-    private static List<InetSocketAddress> sockets(HostPort address) {
+    /// The search itself, which takes as long as the resolver likes.
+    static List<InetSocketAddress> sockets(HostPort address) {
         try {
-            return address.sockets();
-        } catch (UnknownHostException _) { // connecting tells it
-            return List.of(InetSocketAddress.createUnresolved(address.host(), address.port()));
+            return answeringFirst(address.sockets());
+        } catch (UnknownHostException _) { // that is the answer
+            return List.of();
         }
     }
 

@@ -192,6 +192,10 @@ public final class ClusterView implements Cluster {
     private static NodeReport report(
             Member member, boolean leads, @Nullable Heard heard, @Nullable Throwable error, long start) {
         var peer = peer(member);
+        if (heard != null && !heard.isFrom(member.id())) {
+            var why = "node " + heard.from().member().id() + " answers at its address";
+            return new NodeReport(peer, "", false, false, Duration.ZERO, why);
+        }
         if (heard != null && heard.answer() instanceof Answer.Meta meta) {
             var elapsed = Duration.ofNanos(System.nanoTime() - start);
             return new NodeReport(peer, meta.version(), true, leads, elapsed, "");

@@ -114,7 +114,7 @@ final class Greeter implements AutoCloseable {
         var hello = new Question.Hello(known);
         for (var address : addresses()) {
             var _ = client.asking(address, hello, TIMEOUT).whenComplete((heard, error) -> {
-                if (heard != null) note(heard);
+                if (heard != null) note(address, heard);
                 else if (error != null) note(address, error);
             });
         }
@@ -129,8 +129,9 @@ final class Greeter implements AutoCloseable {
         return all.stream().limit(4L * TARGETS_MAX).toList();
     }
 
-    private void note(Heard heard) {
+    private void note(String address, Heard heard) {
         var changed = book.note(heard.from());
+        if (!heard.from().member().raftAddress().equals(address)) misled(address);
         if (heard.answer() instanceof Answer.Known(var known)) {
             for (var announcement : known) changed |= book.note(announcement);
         }
@@ -144,10 +145,16 @@ final class Greeter implements AutoCloseable {
         var misfit =
                 e.kind() == PeerException.Kind.NOT_A_NODE && book.addresses().contains(address);
         if (!misfit && e.kind() != PeerException.Kind.OTHER_CLUSTER) return;
+        misled(address);
         synchronized (strangers) {
             if (strangers.size() >= TARGETS_MAX || !strangers.add(String.valueOf(e.getMessage()))) return;
         }
         LOG.log(Level.WARNING, () -> String.valueOf(e.getMessage()));
+    }
+
+    /// A member's name may lead to somebody else for a moment, but a connection made then would last.
+    private void misled(String address) {
+        if (book.addresses().contains(address)) client.disconnect(address);
     }
 
     /// Waits for once to twice the time.

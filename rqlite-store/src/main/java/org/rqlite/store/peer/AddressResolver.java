@@ -9,15 +9,19 @@ import java.util.Optional;
 import org.apache.ratis.thirdparty.io.grpc.EquivalentAddressGroup;
 import org.apache.ratis.thirdparty.io.grpc.NameResolver;
 import org.apache.ratis.thirdparty.io.grpc.NameResolverProvider;
+import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.StatusOr;
 import org.jspecify.annotations.Nullable;
 import org.rqlite.api.disco.HostPort;
+import org.rqlite.store.dial.SharedSearches;
 import org.rqlite.store.dial.SocketSearch;
 
 /// Has gRPC find nodes by their addresses as all of this project does, by [SocketSearch]: gRPC's own way knows neither
 /// link-local addresses without a zone nor names with an underscore. Found by gRPC as a service.
 public final class AddressResolver extends NameResolverProvider {
     private static final String SCHEME = "node";
+
+    private final SharedSearches searches = new SharedSearches();
 
     /// For [java.util.ServiceLoader].
     public AddressResolver() {}
@@ -54,7 +58,7 @@ public final class AddressResolver extends NameResolverProvider {
         return address.<NameResolver>map(Lookup::new).orElse(null); // gRPC's word for "not mine"
     }
 
-    private static final class Lookup extends NameResolver {
+    private final class Lookup extends NameResolver {
         private final HostPort address;
         private volatile Optional<SocketSearch> search = Optional.empty(); // set once, by start
 
@@ -69,7 +73,11 @@ public final class AddressResolver extends NameResolverProvider {
 
         @Override
         public void start(Listener2 listener) {
-            search = Optional.of(new SocketSearch(sockets -> listener.onResult(result(sockets))));
+            search = Optional.of(new SocketSearch(searches, sockets -> {
+                if (sockets.isEmpty())
+                    listener.onError(Status.UNAVAILABLE.withDescription("cannot resolve " + address.host()));
+                else listener.onResult(result(sockets));
+            }));
             refresh();
         }
 

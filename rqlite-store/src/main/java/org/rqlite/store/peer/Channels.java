@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.UnaryOperator;
+import org.apache.ratis.thirdparty.io.grpc.ConnectivityState;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.rqlite.api.disco.HostPort;
@@ -16,7 +17,8 @@ import org.rqlite.store.tls.TlsDialing;
 final class Channels implements AutoCloseable {
     private static final int OPEN_MAX = 256;
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-    private static final long CONNECT_NANOS = TimeUnit.SECONDS.toNanos(3);
+    private static final long LOOK_UP_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long CONNECT_NANOS = TimeUnit.SECONDS.toNanos(10); // as long as a handshake may take
     private static final int FLOW_WINDOW_BYTES = 1 << 20;
 
     private final PeerLimits limits;
@@ -26,7 +28,7 @@ final class Channels implements AutoCloseable {
     private final Map<String, Open> open = new LinkedHashMap<>(16, 0.75f, true); // guarded by lock
     private boolean closed; // guarded by lock
 
-    private record Open(ManagedChannel channel, long since) {}
+    private record Open(ManagedChannel channel, long since, long lookedUp) {}
 
     /// @param route the address to dial for an address
     Channels(PeerLimits limits, UnaryOperator<String> route, PeerSecurity security) {
@@ -46,15 +48,39 @@ final class Channels implements AutoCloseable {
         try {
             if (closed) throw new PeerException(PeerException.Kind.UNREACHABLE, address + ": this node is stopping");
             var known = open.get(address);
-            if (known != null && !isWorthless(known)) return known.channel();
+            if (known != null && !isWorthless(known)) {
+                followName(address, known);
+                return known.channel();
+            }
             if (known != null) known.channel().shutdown(); // what is under way on it ends by itself
             var channel = connect(dialed);
-            open.put(address, new Open(channel, System.nanoTime()));
+            var now = System.nanoTime();
+            open.put(address, new Open(channel, now, now));
             if (open.size() > OPEN_MAX) evictEldest();
             return channel;
         } finally {
             lock.unlock();
         }
+    }
+
+    /// Gives a connection up; what is under way on it ends by itself.
+    void disconnect(String address) {
+        lock.lock();
+        try {
+            var known = open.remove(address);
+            if (known != null) known.channel().shutdown();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /// A node that does not answer may have moved. gRPC looks its name up again, and goes on if it has not.
+    private void followName(String address, Open known) {
+        var now = System.nanoTime();
+        if (known.channel().getState(false) != ConnectivityState.CONNECTING || now - known.lookedUp() < LOOK_UP_NANOS)
+            return;
+        known.channel().resetConnectBackoff();
+        open.put(address, new Open(known.channel(), known.since(), now));
     }
 
     /// gRPC waits for up to two minutes before it tries an address again that did not answer. A node that was just

@@ -335,6 +335,13 @@ public final class PeerClient implements AutoCloseable {
         return one.compareTo(other) < 0 ? one : other;
     }
 
+    /// Has the next call to an address make a new connection.
+    ///
+    /// @param address `host:port`
+    public void disconnect(String address) {
+        channels.disconnect(address);
+    }
+
     /// Ends all calls and connections. May be called twice.
     @Override
     public void close() {

@@ -40,7 +40,9 @@ final class PeerStreams implements AutoCloseable {
         var key = new Key(address, caller);
         var greeting = self.get();
         var known = open.get(key);
-        if (known != null && known.stands() && known.isOpen(greeting.cluster())) return known;
+        if (known != null && known.stands() && !known.channel().isShutdown() && known.isOpen(greeting.cluster())) {
+            return known;
+        }
         opening.lock();
         try {
             var now = open.get(key);

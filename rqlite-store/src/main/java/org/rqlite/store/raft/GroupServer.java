@@ -178,6 +178,16 @@ final class GroupServer implements AutoCloseable {
         }
     }
 
+    /// Gives a first election that does not succeed the times of any other, unless the group is just being changed.
+    void slowFirstElection() {
+        if (!changing.tryLock()) return;
+        try {
+            RaftSettings.slowFirstElection(properties, config.times());
+        } finally {
+            changing.unlock();
+        }
+    }
+
     /// What is done while the division is closed.
     @FunctionalInterface
     interface Between {
@@ -190,8 +200,9 @@ final class GroupServer implements AutoCloseable {
         try {
             if (group.isEmpty()) return;
             var id = group.get().id();
-            RaftSettings.firstElection(properties, group.get().members().isLoneVoter(config.nodeId()));
+            var alone = group.get().members().isLoneVoter(config.nodeId());
             remove(id, false);
+            RaftSettings.firstElection(properties, alone);
             between.run();
             add(id, List.of());
         } finally {

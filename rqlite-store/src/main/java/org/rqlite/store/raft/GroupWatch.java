@@ -4,9 +4,8 @@ package org.rqlite.store.raft;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.util.LifeCycle;
@@ -25,23 +24,27 @@ final class GroupWatch implements Runnable {
     private static final Duration REOPEN_MAX = Duration.ofSeconds(30);
     private static final Duration STUCK = Duration.ofSeconds(2);
     private static final Duration RECONNECT = Duration.ofSeconds(1);
+    private static final Duration SILENCE_FIRST = Duration.ofSeconds(2);
+    private static final Duration SILENCE_MAX = Duration.ofSeconds(10);
 
     private final GroupServer server;
     private final String self;
     private final StateMachine apply;
     private final FollowerCatchUp catchUp;
     private final Halt halt;
-    private final AtomicBoolean reconnecting = new AtomicBoolean(); // a thread closes connections
+    private final Redials redials;
     private volatile boolean dismissed; // the leader said that this node is no member
     private long reopenNanos; // when to open a division again that was told to close
     private Duration reopenPace = REOPEN_FIRST;
-    private long leaderlessNanos; // since when no leader is known
+    private Duration silence = SILENCE_FIRST; // that a connection is allowed
+    private long silenceNanos; // when it began
     private long reconnectNanos; // not before
 
     /// What it looks after.
     ///
     /// @param self id of this node
-    record Parts(GroupServer server, String self, StateMachine apply, FollowerCatchUp catchUp, Halt halt) {}
+    record Parts(
+            GroupServer server, String self, StateMachine apply, FollowerCatchUp catchUp, Redials redials, Halt halt) {}
 
     GroupWatch(Parts parts) {
         server = parts.server();
@@ -49,8 +52,8 @@ final class GroupWatch implements Runnable {
         apply = parts.apply();
         catchUp = parts.catchUp();
         halt = parts.halt();
-        leaderlessNanos = System.nanoTime();
-        reconnectNanos = leaderlessNanos;
+        redials = parts.redials();
+        rest();
     }
 
     /// Whether this node was a member and is none any more, as far as it knows. Any thread.
@@ -63,9 +66,9 @@ final class GroupWatch implements Runnable {
     @Override
     public void run() {
         var group = server.group();
-        if (group.isEmpty()) return;
         try {
-            look(group.get());
+            if (group.isPresent()) look(group.get());
+            else rest();
         } catch (IOException e) {
             halt.halt(Halt.Reason.CONSENSUS, "the log could not be opened again: " + e.getMessage(), e);
         }
@@ -122,37 +125,48 @@ final class GroupWatch implements Runnable {
         return group.members().learners().contains(self) && apply.applied().at().index() >= configured;
     }
 
-    /// gRPC waits up to two minutes before it tries a lost connection again. Without a leader that is too long:
-    /// after a partition nobody could be elected meanwhile.
+    /// Without a leader, connections are made anew as [Redials] says; silent ones ever more rarely.
     private void lookForLeader(Group group) {
-        var now = System.nanoTime();
-        var info = group.division().getInfo();
-        var leader = info.getLeaderId();
+        var leader = group.division().getInfo().getLeaderId();
         if (leader != null) {
             catchUp.leaderIs(leader.toString());
-            leaderlessNanos = now;
+            rest();
             dismissed = false;
             reopenPace = REOPEN_FIRST;
             return;
         }
-        if (now - leaderlessNanos < RECONNECT.toNanos() || now - reconnectNanos < 0) return;
+        var now = System.nanoTime();
+        if (now - reconnectNanos < 0) return;
         reconnectNanos = now + RECONNECT.toNanos();
+        var overdue = now - silenceNanos >= silence.toNanos();
+        if (overdue) {
+            silenceNanos = now;
+            silence = min(silence.plus(silence), SILENCE_MAX);
+            server.slowFirstElection();
+        }
         var members = group.members();
-        var others = Stream.concat(members.voters().stream(), members.previousVoters().stream())
-                .filter(id -> !id.equals(self))
-                .distinct()
-                .toList();
-        if (others.isEmpty()) return;
+        var voters = new HashSet<>(members.voters());
+        voters.addAll(members.previousVoters());
+        voters.remove(self);
+        for (var id : voters) {
+            if (redials.hasFailed(id) || (overdue && redials.wasSilent(id))) reconnect(id);
+        }
+    }
+
+    /// No election is under way.
+    private void rest() {
+        redials.forget();
+        silence = SILENCE_FIRST;
+        silenceNanos = System.nanoTime();
+        reconnectNanos = silenceNanos + RECONNECT.toNanos();
+    }
+
+    /// Closing waits for the calls on a connection, ten seconds at most (I9).
+    private void reconnect(String id) {
         var rpc = server.server().getServerRpc();
-        if (!reconnecting.compareAndSet(false, true)) return; // one thread at a time (I9)
-        // closing a connection waits for calls on it
-        Thread.ofVirtual().name("reconnect").start(() -> {
-            try {
-                for (var id : others) rpc.handleException(RaftPeerId.valueOf(id), new IOException("no leader"), true);
-            } finally {
-                reconnecting.set(false);
-            }
-        });
+        Thread.ofVirtual()
+                .name("reconnect")
+                .start(() -> rpc.handleException(RaftPeerId.valueOf(id), new IOException("no leader"), true));
     }
 
     private static Duration min(Duration one, Duration other) {

@@ -15,10 +15,15 @@ import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.apache.ratis.thirdparty.io.grpc.Attributes;
+import org.apache.ratis.thirdparty.io.grpc.CallOptions;
+import org.apache.ratis.thirdparty.io.grpc.Channel;
+import org.apache.ratis.thirdparty.io.grpc.ClientCall;
 import org.apache.ratis.thirdparty.io.grpc.ClientInterceptor;
+import org.apache.ratis.thirdparty.io.grpc.ClientInterceptors;
 import org.apache.ratis.thirdparty.io.grpc.EquivalentAddressGroup;
 import org.apache.ratis.thirdparty.io.grpc.InternalConfigSelector;
 import org.apache.ratis.thirdparty.io.grpc.LoadBalancer.PickSubchannelArgs;
+import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 import org.apache.ratis.thirdparty.io.grpc.NameResolver;
 import org.apache.ratis.thirdparty.io.grpc.NameResolverProvider;
 import org.apache.ratis.thirdparty.io.grpc.NameResolverRegistry;
@@ -26,6 +31,7 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.StatusOr;
 import org.jspecify.annotations.Nullable;
 import org.rqlite.api.disco.HostPort;
+import org.rqlite.store.dial.SharedSearches;
 import org.rqlite.store.dial.SocketSearch;
 
 /// Finds where a node is now: Ratis knows peers by logical addresses `rq:///node-id` only, since it can never
@@ -39,13 +45,14 @@ final class PeerResolver extends NameResolverProvider implements AutoCloseable {
     private static final String SCHEME = "rq";
 
     private final Function<String, Optional<String>> addressOf;
-    private final ClientInterceptor calls;
+    private final List<ClientInterceptor> calls;
+    private final SharedSearches searches = new SharedSearches();
     private final NodeThreads threads = new NodeThreads(this);
     // by channel: one that was idle for long resolves anew, on a thread of gRPC's
     private final Map<NameResolver.Args, PeerResolver> askers = Collections.synchronizedMap(new WeakHashMap<>());
     private final Set<Lookup> lookups = ConcurrentHashMap.newKeySet(); // of open channels
 
-    private PeerResolver(Function<String, Optional<String>> addressOf, ClientInterceptor calls) {
+    private PeerResolver(Function<String, Optional<String>> addressOf, List<ClientInterceptor> calls) {
         this.addressOf = addressOf;
         this.calls = calls;
     }
@@ -53,9 +60,9 @@ final class PeerResolver extends NameResolverProvider implements AutoCloseable {
     /// Registers a resolver with gRPC, for this JVM, until it is closed.
     ///
     /// @param addressOf the `host:port` of a node by its id; asked at each (re)connection, from any thread
-    /// @param calls sees all calls to other nodes
-    static PeerResolver register(Function<String, Optional<String>> addressOf, ClientInterceptor calls) {
-        var resolver = new PeerResolver(addressOf, calls);
+    /// @param calls see all calls to other nodes
+    static PeerResolver register(Function<String, Optional<String>> addressOf, ClientInterceptor... calls) {
+        var resolver = new PeerResolver(addressOf, List.of(calls));
         NameResolverRegistry.getDefaultRegistry().register(resolver);
         return resolver;
     }
@@ -130,7 +137,7 @@ final class PeerResolver extends NameResolverProvider implements AutoCloseable {
         private final String nodeId;
         private final ServiceConfigParser parser;
         private volatile @Nullable Listener2 listener; // set once, by start
-        private final SocketSearch search = new SocketSearch(this::tell);
+        private final SocketSearch search = new SocketSearch(searches, this::tell);
 
         Lookup(String nodeId, ServiceConfigParser parser) {
             this.nodeId = nodeId;
@@ -172,10 +179,13 @@ final class PeerResolver extends NameResolverProvider implements AutoCloseable {
             var host = Attributes.newBuilder()
                     .set(EquivalentAddressGroup.ATTR_AUTHORITY_OVERRIDE, getServiceAuthority())
                     .build();
+            // none fails the calls as an error would, but they pass our interceptors
+            var groups = sockets.isEmpty()
+                    ? List.<EquivalentAddressGroup>of()
+                    : List.of(new EquivalentAddressGroup(List.copyOf(sockets), host));
             Objects.requireNonNull(listener)
                     .onResult(ResolutionResult.newBuilder()
-                            .setAddressesOrError(
-                                    StatusOr.fromValue(List.of(new EquivalentAddressGroup(List.copyOf(sockets), host))))
+                            .setAddressesOrError(StatusOr.fromValue(groups))
                             .setServiceConfig(config)
                             .setAttributes(Attributes.newBuilder()
                                     .set(
@@ -191,8 +201,8 @@ final class PeerResolver extends NameResolverProvider implements AutoCloseable {
         }
     }
 
-    /// Puts our interceptor into a channel that Ratis builds; gRPC offers no other way in.
-    private final class Calls extends InternalConfigSelector {
+    /// Puts our interceptors into a channel that Ratis builds; gRPC offers no other way in.
+    private final class Calls extends InternalConfigSelector implements ClientInterceptor {
         private final Object config;
 
         Calls(Object config) {
@@ -201,7 +211,12 @@ final class PeerResolver extends NameResolverProvider implements AutoCloseable {
 
         @Override
         public Result selectConfig(PickSubchannelArgs args) {
-            return Result.newBuilder().setConfig(config).setInterceptor(calls).build();
+            return Result.newBuilder().setConfig(config).setInterceptor(this).build();
+        }
+
+        @Override
+        public <Q, A> ClientCall<Q, A> interceptCall(MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
+            return ClientInterceptors.intercept(next, calls).newCall(method, options);
         }
     }
 }

@@ -5,7 +5,11 @@ import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
@@ -20,12 +24,16 @@ import org.rqlite.store.disk.VoteFolder;
 ///
 /// Ratis serves its administration and its clients on the same port, to anyone: those calls could change the
 /// members or delete the group. We make them in process, so from outside they are refused (A9).
+///
+/// Nor does Ratis look for whom a message is meant, or who answered: a node that has got the address of another would
+/// count twice towards a majority (I1). Such messages are refused, too.
 final class RaftCallFilter implements ServerInterceptor {
     private static final System.Logger LOG = System.getLogger(RaftCallFilter.class.getName());
     private static final String PEERS = "ratis.grpc.RaftServerProtocolService";
     private static final String NODES = "org.rqlite.Peer"; // our own service, which checks its own calls
     static final String VOTE = PEERS + "/requestVote";
 
+    private final String self;
     private final Supplier<Optional<VoteFolder>> votes;
     private final SnapshotCalls calls;
     private final OpeningGate gate = new OpeningGate();
@@ -39,8 +47,10 @@ final class RaftCallFilter implements ServerInterceptor {
         void heard(String leaderId, long firstIndex);
     }
 
+    /// @param self id of this node
     /// @param votes the folder of the group; empty while there is none
-    RaftCallFilter(Supplier<Optional<VoteFolder>> votes, SnapshotCalls calls) {
+    RaftCallFilter(String self, Supplier<Optional<VoteFolder>> votes, SnapshotCalls calls) {
+        this.self = self;
         this.votes = votes;
         this.calls = calls;
     }
@@ -60,10 +70,20 @@ final class RaftCallFilter implements ServerInterceptor {
             call.close(Status.PERMISSION_DENIED.withDescription("not served to the outside"), new Metadata());
             return new ServerCall.Listener<>() {};
         }
-        return switch (method.getFullMethodName()) {
-            case VOTE -> next.startCall(new ForcedReply<>(call), headers);
-            default -> new Heard<>(call, next.startCall(call, headers));
+        var served = VOTE.equals(method.getFullMethodName()) ? new ForcedReply<>(call) : call;
+        return new Heard<>(call, next.startCall(served, headers));
+    }
+
+    /// The id of the node for which a message of Ratis is meant.
+    static Optional<String> addressee(Object message) {
+        Optional<RaftRpcRequestProto> head = switch (message) {
+            case AppendEntriesRequestProto request -> Optional.of(request.getServerRequest());
+            case RequestVoteRequestProto request -> Optional.of(request.getServerRequest());
+            case InstallSnapshotRequestProto request -> Optional.of(request.getServerRequest());
+            case StartLeaderElectionRequestProto request -> Optional.of(request.getServerRequest());
+            default -> Optional.empty();
         };
+        return head.map(request -> request.getReplyId().toStringUtf8());
     }
 
     private void overhear(Object message) {
@@ -74,7 +94,7 @@ final class RaftCallFilter implements ServerInterceptor {
         }
     }
 
-    /// The messages of a leader: entries, and that it wants a snapshot to be installed.
+    /// The messages of a leader or a candidate.
     private final class Heard<Q, A> extends SimpleForwardingServerCallListener<Q> {
         private final ServerCall<Q, A> call;
         private boolean refused; // one thread at a time, by gRPC's rule
@@ -87,11 +107,20 @@ final class RaftCallFilter implements ServerInterceptor {
         @Override
         public void onMessage(Q message) {
             if (refused) return;
+            var meant = addressee(message).orElse(self);
+            if (!meant.equals(self)) {
+                refuse("node " + self + " answers at the address of node " + meant);
+                return;
+            }
             overhear(message);
             if (gate.pass(() -> super.onMessage(message))) return;
+            LOG.log(Level.WARNING, "opening the log takes long, a call is refused");
+            refuse("the log is being opened");
+        }
+
+        private void refuse(String why) {
             refused = true;
-            LOG.log(Level.WARNING, "opening the log takes long, a leader's call is refused");
-            call.close(Status.UNAVAILABLE.withDescription("the log is being opened"), new Metadata());
+            call.close(Status.UNAVAILABLE.withDescription(why), new Metadata());
         }
 
         @Override

@@ -75,13 +75,14 @@ public final class RaftNode implements AutoCloseable {
                 parts.peers().fetcher(),
                 () -> apply.applied().at().index(),
                 () -> apply.told().index());
-        this.resolver = PeerResolver.register(parts.peers().addressOf(), new VoteGuard(this::votes));
+        var redials = new Redials();
+        this.resolver = PeerResolver.register(parts.peers().addressOf(), new VoteGuard(this::votes), redials);
         this.appenders = new Appenders(config.times().commit());
         this.server = serve(parts);
         this.changes = new MembershipChanges(self, peerId);
         this.waits = new IndexWaits(apply, deadlines);
         this.standing = new GroupStanding(server::group, () -> applied().at());
-        this.groups = new GroupWatch(new GroupWatch.Parts(server, config.nodeId(), apply, catchUp, halt));
+        this.groups = new GroupWatch(new GroupWatch.Parts(server, config.nodeId(), apply, catchUp, redials, halt));
         this.snapshots = new SnapshotRequests(self, peerId, server, apply, parts.database(), config.trigger());
         this.watch = RaftWatch.start(
                 List.of(
@@ -395,7 +396,7 @@ public final class RaftNode implements AutoCloseable {
                                 return new RatisStateMachine(self, apply, catchUp, new RoleEvents(), halt);
                             },
                             resolver,
-                            new RaftCallFilter(this::votes, catchUp::heard),
+                            new RaftCallFilter(config.nodeId(), this::votes, catchUp::heard),
                             parts.peers().service(),
                             appenders,
                             () -> apply.clean().index(),

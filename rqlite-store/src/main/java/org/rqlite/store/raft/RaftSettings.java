@@ -2,6 +2,7 @@
 package org.rqlite.store.raft;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.conf.RaftProperties;
@@ -17,6 +18,8 @@ public final class RaftSettings {
 
     /// Entries that stay in the log behind a snapshot: of at most 1 MB each, but for pieces of large requests (S14).
     public static final long ENTRIES_KEPT = 64;
+
+    private static final Duration FIRST_ELECTION = Duration.ofMillis(300);
 
     // by default a member that was down for ten seconds is asked each five, and rejoins as late
     private static final String ASKED_AGAIN = "1ms,10, 100ms,50, 250ms,1000000000";
@@ -84,9 +87,17 @@ public final class RaftSettings {
     ///
     /// @param alone whether the node is believed to be the only voter; a wrong belief costs a needless election
     static void firstElection(RaftProperties p, boolean alone) {
-        var least = Duration.ofMillis(alone ? 10 : 300);
+        var least = alone ? Duration.ofMillis(10) : FIRST_ELECTION;
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(p, of(least));
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(p, of(least.plus(least)));
+    }
+
+    /// The times of the first election also bound the wait for votes, which may take longer than that.
+    static void slowFirstElection(RaftProperties p, RaftConfig.Times times) {
+        var least = Collections.max(List.of(FIRST_ELECTION, times.heartbeat()));
+        // the upper end first: Ratis may read both meanwhile
+        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(p, of(least.plus(times.election())));
+        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(p, of(least));
     }
 
     /// Settings that a group reads, set just before it is opened.

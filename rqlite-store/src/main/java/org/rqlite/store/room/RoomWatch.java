@@ -151,7 +151,7 @@ public final class RoomWatch {
     private void ask(String id) {
         book.addressOf(id).ifPresent(address -> {
             var _ = client.asking(address, new Question.Room(), PACE).thenAccept(heard -> {
-                if (heard.answer() instanceof Answer.RoomIs(var free, var reserve)) {
+                if (heard.isFrom(id) && heard.answer() instanceof Answer.RoomIs(var free, var reserve)) {
                     answers.put(id, new Heard(new DiskRoom(id, free, reserve), System.nanoTime()));
                 }
             });

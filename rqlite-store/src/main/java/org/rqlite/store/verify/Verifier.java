@@ -214,9 +214,9 @@ public final class Verifier implements Verification {
     private Optional<Round.Found> pieceOf(Member member, long index) {
         try {
             var address = parts.book().current(member).raftAddress();
-            return switch (parts.client()
-                    .ask(address, new Question.Piece(index), QUESTION_MAX)
-                    .answer()) {
+            var heard = parts.client().ask(address, new Question.Piece(index), QUESTION_MAX);
+            if (!heard.isFrom(member.id())) return Optional.of(Round.Found.NONE);
+            return switch (heard.answer()) {
                 case Answer.PieceIs(var piece) -> Optional.of(new Round.Found(Optional.of(piece)));
                 case Answer.Done _ -> Optional.empty();
                 default -> Optional.of(Round.Found.NONE);

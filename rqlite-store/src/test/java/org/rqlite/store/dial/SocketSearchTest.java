@@ -11,8 +11,10 @@ import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,7 +25,7 @@ class SocketSearchTest {
     private static final InetAddress OTHER = InetAddress.ofLiteral("127.0.0.2");
 
     private final BlockingQueue<List<InetSocketAddress>> found = new LinkedBlockingQueue<>();
-    private final SocketSearch search = new SocketSearch(found::add);
+    private final SocketSearch search = new SocketSearch(new SharedSearches(), found::add);
 
     @Test
     void anAddressIsItsOwnSocketAtOnce() {
@@ -33,11 +35,37 @@ class SocketSearchTest {
     }
 
     @Test
-    void aNameWithoutAddressIsLeftToWhoConnects() throws InterruptedException {
+    void aNameWithoutAddressHasNoSocket() throws InterruptedException {
         search.look(new HostPort("nobody.invalid", 7));
 
-        assertThat(found.poll(60, TimeUnit.SECONDS))
-                .containsExactly(InetSocketAddress.createUnresolved("nobody.invalid", 7));
+        assertThat(found.poll(60, TimeUnit.SECONDS)).isEmpty();
+    }
+
+    @Test
+    void i9ASlowResolverIsAskedOnceAndEachWhoWaitsIsToldOnce() throws InterruptedException {
+        var asked = new AtomicInteger();
+        var answer = new CompletableFuture<List<InetSocketAddress>>();
+        var slow = new SharedSearches(_ -> {
+            asked.incrementAndGet();
+            return answer.join();
+        });
+        var one = new SocketSearch(slow, found::add);
+        var other = new SocketSearch(slow, found::add);
+        var name = new HostPort("node", 7);
+        for (var i = 0; i < 100; i++) {
+            one.look(name);
+            other.look(name);
+        }
+
+        answer.complete(List.of(new InetSocketAddress(ONE, 7)));
+
+        assertThat(found.poll(60, TimeUnit.SECONDS)).isEqualTo(answer.join());
+        assertThat(found.poll(60, TimeUnit.SECONDS)).isEqualTo(answer.join());
+        assertThat(asked).hasValue(1);
+        one.look(name);
+        assertThat(found.poll(60, TimeUnit.SECONDS)).isEqualTo(answer.join());
+        assertThat(asked).as("no answer is kept").hasValue(2);
+        assertThat(found).isEmpty();
     }
 
     @Test

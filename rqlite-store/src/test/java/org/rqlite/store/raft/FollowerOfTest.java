@@ -54,7 +54,7 @@ final class FollowerOfTest implements AutoCloseable {
                         ClientId.randomId(),
                         _ -> new Applying(),
                         resolver,
-                        new RaftCallFilter(Optional::empty, (_, _) -> {}),
+                        new RaftCallFilter(ID, Optional::empty, (_, _) -> {}),
                         NodeService.NONE,
                         new Appenders(Duration.ofSeconds(1)),
                         () -> -1,

@@ -3,6 +3,7 @@ package org.rqlite.store.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -40,8 +41,22 @@ class PeerResolverTest {
 
             addresses.put("n1", "127.0.0.1:" + second.number());
 
-            assertThat(Polling.until(
-                            () -> call.status("a.B/c").startsWith("UNIMPLEMENTED"), java.time.Duration.ofSeconds(20)))
+            assertThat(Polling.until(() -> call.status("a.B/c").startsWith("UNIMPLEMENTED"), Duration.ofSeconds(20)))
+                    .isTrue();
+        }
+    }
+
+    @Test
+    void aNodeWhoseNameHadNoAddressIsFoundLater() {
+        try (var _ = PeerResolver.register(name -> Optional.ofNullable(addresses.get(name)), CALLS);
+                var port = TestPort.open();
+                var call = GrpcCall.to(PeerResolver.address("n1"))) {
+            addresses.put("n1", "nobody.invalid:1");
+            assertThat(call.status("a.B/c")).doesNotStartWith("UNIMPLEMENTED");
+
+            addresses.put("n1", "localhost:" + port.number());
+
+            assertThat(Polling.until(() -> call.status("a.B/c").startsWith("UNIMPLEMENTED"), Duration.ofSeconds(20)))
                     .isTrue();
         }
     }

@@ -98,17 +98,23 @@ class RaftCallFilterTest {
 
     @Test
     void s12AVoteIsAnsweredWhenItsFolderCanBeForced() {
-        assertThat(call.status("ratis.grpc.RaftServerProtocolService/requestVote", vote()))
+        assertThat(call.status("ratis.grpc.RaftServerProtocolService/requestVote", vote("n1")))
                 .isEqualTo("OK");
     }
 
-    private static byte[] vote() {
+    @Test
+    void aQuestionForTheVoteOfAnotherNodeIsRefused() {
+        assertThat(call.status(RaftCallFilter.VOTE, vote("n3")))
+                .isEqualTo("UNAVAILABLE node n1 answers at the address of node n3");
+    }
+
+    private static byte[] vote(String of) {
         var group = RaftGroupIdProto.newBuilder()
                 .setId(RaftGroupId.valueOf(Requests.CLUSTER).toByteString());
         return RequestVoteRequestProto.newBuilder()
                 .setServerRequest(RaftRpcRequestProto.newBuilder()
                         .setRequestorId(ByteString.copyFromUtf8("n2"))
-                        .setReplyId(ByteString.copyFromUtf8("n1"))
+                        .setReplyId(ByteString.copyFromUtf8(of))
                         .setRaftGroupId(group))
                 .setCandidateTerm(1)
                 .setCandidateLastEntry(TermIndexProto.newBuilder().setTerm(0).setIndex(0))
