@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rqlite.it.Eventually;
@@ -19,7 +20,7 @@ class ComposeIT {
     private static final Path FILE = Path.of(System.getProperty("basedir", ""), "../packaging/docker/compose.yaml")
             .toAbsolutePath()
             .normalize();
-    private static final Duration READY_MAX = Duration.ofSeconds(60);
+    private static final Duration READY_MAX = Duration.ofMinutes(2); // as long as a node waits for its cluster
 
     @Test
     void threeNodesFormAClusterAndComeBack(@TempDir Path folder) throws Exception {
@@ -60,7 +61,7 @@ class ComposeIT {
         var user = "-uapp:" + Files.readString(home.resolve("app-password")).strip();
         Eventually.await(
                 READY_MAX,
-                () -> engine.run("ps", "--all"),
+                () -> lastLines(engine),
                 () -> curl(engine, url, "--cacert", authority, user).contains("[[0]]"));
         assertThat(curl(engine, url, "--cacert", authority, "-w%{http_code}")).isEqualTo("401");
         engine.run("exec", engine.run("ps", "--quiet", "--filter", "name=rqlite-3"), "/bin/healthy");
@@ -69,10 +70,17 @@ class ComposeIT {
     private static void awaitReady(ContainerEngine engine) {
         Eventually.await(
                 READY_MAX,
-                () -> engine.run("ps", "--all"),
+                () -> lastLines(engine),
                 () -> List.of(4001, 4003, 4005).stream()
                         .allMatch(port ->
                                 curl(engine, "localhost:" + port + "/readyz").contains("[+]store ok")));
+    }
+
+    private static String lastLines(ContainerEngine engine) {
+        return engine.run("ps", "--all", "--format={{.Names}}")
+                .lines()
+                .map(name -> name + "\n" + engine.run("logs", "--tail=12", name))
+                .collect(Collectors.joining("\n"));
     }
 
     private static String curl(ContainerEngine engine, String url, String... options) {
