@@ -9,7 +9,6 @@ import java.util.Optional;
 import org.apache.ratis.thirdparty.io.grpc.EquivalentAddressGroup;
 import org.apache.ratis.thirdparty.io.grpc.NameResolver;
 import org.apache.ratis.thirdparty.io.grpc.NameResolverProvider;
-import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.StatusOr;
 import org.jspecify.annotations.Nullable;
 import org.rqlite.api.disco.HostPort;
@@ -60,7 +59,7 @@ public final class AddressResolver extends NameResolverProvider {
 
     private final class Lookup extends NameResolver {
         private final HostPort address;
-        private volatile Optional<SocketSearch> search = Optional.empty(); // set once, by start
+        private volatile Optional<SocketSearch> search = Optional.empty(); // from start to shutdown
 
         Lookup(HostPort address) {
             this.address = address;
@@ -73,17 +72,17 @@ public final class AddressResolver extends NameResolverProvider {
 
         @Override
         public void start(Listener2 listener) {
-            search = Optional.of(new SocketSearch(searches, sockets -> {
-                if (sockets.isEmpty())
-                    listener.onError(Status.UNAVAILABLE.withDescription("cannot resolve " + address.host()));
-                else listener.onResult(result(sockets));
-            }));
+            search = Optional.of(new SocketSearch(searches, sockets -> listener.onResult(result(sockets))));
             refresh();
         }
 
         private static ResolutionResult result(List<InetSocketAddress> sockets) {
+            // none fails the calls as an error would, which gRPC logs for each channel
+            var groups = sockets.isEmpty()
+                    ? List.<EquivalentAddressGroup>of()
+                    : List.of(new EquivalentAddressGroup(List.copyOf(sockets)));
             return ResolutionResult.newBuilder()
-                    .setAddressesOrError(StatusOr.fromValue(List.of(new EquivalentAddressGroup(List.copyOf(sockets)))))
+                    .setAddressesOrError(StatusOr.fromValue(groups))
                     .build();
         }
 
@@ -94,7 +93,7 @@ public final class AddressResolver extends NameResolverProvider {
 
         @Override
         public void shutdown() {
-            // what is found later is told to a channel that no longer listens
+            search = Optional.empty(); // gRPC may try a search again that fails after this
         }
     }
 }

@@ -97,6 +97,7 @@ final class Failure {
     /// The innermost reason, such as `Connection refused: /127.0.0.1:4002`.
     private static String why(Status status) {
         var why = status.getDescription();
+        if (why != null && why.contains("no usable address")) return "its name does not resolve";
         @Nullable Throwable cause = status.getCause();
         for (var depth = 0; cause != null && depth < 8; depth++, cause = cause.getCause()) {
             if (cause.getMessage() != null) why = cause.getMessage();

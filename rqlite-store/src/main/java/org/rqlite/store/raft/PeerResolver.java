@@ -164,7 +164,7 @@ final class PeerResolver extends NameResolverProvider implements AutoCloseable {
         @Override
         public void refresh() {
             var told = listener;
-            if (told == null) return;
+            if (told == null || !lookups.contains(this)) return; // gRPC may ask after the shutdown
             var address = addressOf.apply(nodeId).flatMap(HostPort::parse);
             if (address.isEmpty()) {
                 told.onError(Status.UNAVAILABLE.withDescription("no address known for node " + nodeId));

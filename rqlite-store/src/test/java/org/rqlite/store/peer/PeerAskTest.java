@@ -4,6 +4,7 @@ package org.rqlite.store.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.rqlite.store.peer.PeerAskTest.assertThatFails;
 import static org.rqlite.store.peer.PeerNode.SOON;
 
 import java.io.IOException;
@@ -44,6 +45,14 @@ class PeerAskTest {
         try (var node = PeerNode.startOnIpv6();
                 var client = PeerNode.client()) {
             assertThat(client.ask(host + ":" + node.port(), ANY, SOON).answer()).isEqualTo(new Answer.Done());
+        }
+    }
+
+    @Test
+    void aNameWithoutAddressIsUnreachable() {
+        try (var client = PeerNode.client()) {
+            assertThatFails(() -> client.ask("nobody.invalid:1", ANY, Duration.ofSeconds(60)), Kind.UNREACHABLE)
+                    .hasMessage("nobody.invalid:1: its name does not resolve");
         }
     }
 
