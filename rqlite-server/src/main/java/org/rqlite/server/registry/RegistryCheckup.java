@@ -15,6 +15,9 @@ import org.rqlite.api.disco.RegistryDiscovery.Hold;
 /// @param root `-disco-key`
 /// @param client of the store; closed by the caller
 public record RegistryCheckup(String root, RegistryDiscovery client) {
+    private static final int READS_MAX = 5;
+    private static final Duration PATIENCE = Duration.ofSeconds(10); // after it no read begins
+
     /// Both keys.
     ///
     /// @param cluster the key `cluster`
@@ -98,10 +101,13 @@ public record RegistryCheckup(String root, RegistryDiscovery client) {
 
     /// Asks again if there is no answer: the first call of a process takes longest, and a doctor makes hardly another.
     private Keys keys() {
-        try {
-            return keysNow();
-        } catch (DiscoveryException _) {
-            return keysNow();
+        var end = System.nanoTime() + PATIENCE.toNanos();
+        for (var reads = 1; ; reads++) {
+            try {
+                return keysNow();
+            } catch (DiscoveryException e) {
+                if (reads == READS_MAX || System.nanoTime() - end > 0) throw e;
+            }
         }
     }
 

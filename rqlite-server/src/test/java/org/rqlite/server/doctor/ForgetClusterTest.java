@@ -2,6 +2,7 @@
 package org.rqlite.server.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -76,11 +77,17 @@ class ForgetClusterTest {
     @Test
     void aStoreThatDoesNotAnswerAtOnceIsAskedAgain() {
         registry.put("cluster", formed(GONE));
-        registry.afterNextRead("cluster", () -> {
-            throw new DiscoveryException("no answer in time", new TimeoutException());
-        });
+        failReads(4);
 
         assertThat(forget(GONE).severity()).isEqualTo(Severity.OK);
+    }
+
+    @Test
+    void aStoreThatNeverAnswersIsGivenUp() {
+        registry.put("cluster", formed(GONE));
+        failReads(5);
+
+        assertThatThrownBy(() -> forget(GONE)).isInstanceOf(DiscoveryException.class);
     }
 
     @Test
@@ -94,6 +101,13 @@ class ForgetClusterTest {
             assertThat(forget(GONE).text()).contains("answers", "nothing was changed");
         }
         assertThat(registry.value("cluster")).isEqualTo(formed(GONE));
+    }
+
+    private void failReads(int count) {
+        registry.afterNextRead("cluster", () -> {
+            if (count > 1) failReads(count - 1);
+            throw new DiscoveryException("no answer in time", new TimeoutException());
+        });
     }
 
     private Finding forget(UUID cluster) {
