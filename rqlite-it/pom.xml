@@ -136,8 +136,8 @@
               <goal>integration-test</goal>
             </goals>
             <configuration>
-              <!-- most of them wait for processes that start and for timers -->
-              <forkCount>3</forkCount>
+              <!-- with their nodes they keep two processors busy; with more, nodes starve and miss their deadlines -->
+              <forkCount>2</forkCount>
               <excludedGroups>alone,heavy</excludedGroups>
               <systemPropertyVariables>
                 <rqlite.jvm>${test.nodes} ${test.nodes.calm}</rqlite.jvm>
