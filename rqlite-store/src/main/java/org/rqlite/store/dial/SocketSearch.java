@@ -2,6 +2,7 @@
 package org.rqlite.store.dial;
 
 import java.io.IOException;
+import java.lang.System.Logger.Level;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -24,6 +25,7 @@ import org.rqlite.api.disco.HostPort;
 ///
 /// Nobody waits here: names are looked up, and several sockets tried, on a thread of their own. Any thread.
 public final class SocketSearch {
+    private static final System.Logger LOG = System.getLogger(SocketSearch.class.getName());
     private static final long TURN_MILLIS = 100; // for a socket, before the next is tried beside it (RFC 8305)
     private static final int CONNECT_MILLIS = 2000;
 
@@ -33,9 +35,7 @@ public final class SocketSearch {
     private final AtomicReference<@Nullable Future<?>> last = new AtomicReference<>();
 
     /// @param searches of all connections
-    /// @param found told of each outcome: no socket if the name has no address now. gRPC must not get the name
-    /// then,
-    ///     or it looks it up on a thread that carries other connections
+    /// @param found told of each outcome: no socket if the name has no address now
     public SocketSearch(SharedSearches searches, Consumer<List<InetSocketAddress>> found) {
         this.searches = searches;
         this.found = found;
@@ -51,8 +51,11 @@ public final class SocketSearch {
                 .orElseGet(() -> searches.of(address));
         if (search == last.getAndSet(search)) return;
         var _ = search.thenAccept(sockets -> {
-            if (search == last.get()) found.accept(sockets);
-        });
+                    if (search == last.get()) found.accept(sockets);
+                })
+                .whenComplete((_, error) -> {
+                    if (error != null) LOG.log(Level.ERROR, "cannot dial address=" + address.text(), error);
+                });
     }
 
     /// A node's address as a certificate or the head of a request names it.
@@ -77,7 +80,7 @@ public final class SocketSearch {
     static List<InetSocketAddress> sockets(HostPort address) {
         try {
             return answeringFirst(address.sockets());
-        } catch (UnknownHostException _) { // that is the answer
+        } catch (UnknownHostException _) { // given the bare name, gRPC would look it up on a thread of the network
             return List.of();
         }
     }

@@ -77,7 +77,7 @@ public final class AddressResolver extends NameResolverProvider {
         }
 
         private static ResolutionResult result(List<InetSocketAddress> sockets) {
-            // none fails the calls as an error would, which gRPC logs for each channel
+            // an empty list fails the calls; an error would too, but gRPC logs each one
             var groups = sockets.isEmpty()
                     ? List.<EquivalentAddressGroup>of()
                     : List.of(new EquivalentAddressGroup(List.copyOf(sockets)));

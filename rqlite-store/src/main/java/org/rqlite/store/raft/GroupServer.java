@@ -178,7 +178,7 @@ final class GroupServer implements AutoCloseable {
         }
     }
 
-    /// Gives a first election that does not succeed the times of any other, unless the group is just being changed.
+    /// Lets the first election take as long as later ones. Does nothing while the group is being changed.
     void slowFirstElection() {
         if (!changing.tryLock()) return;
         try {

@@ -179,7 +179,7 @@ final class PeerResolver extends NameResolverProvider implements AutoCloseable {
             var host = Attributes.newBuilder()
                     .set(EquivalentAddressGroup.ATTR_AUTHORITY_OVERRIDE, getServiceAuthority())
                     .build();
-            // none fails the calls as an error would, but they pass our interceptors
+            // an empty list fails the calls; after an error they would skip our interceptors
             var groups = sockets.isEmpty()
                     ? List.<EquivalentAddressGroup>of()
                     : List.of(new EquivalentAddressGroup(List.copyOf(sockets), host));
