@@ -80,6 +80,7 @@ class ConnectionsTest {
     private RaftCluster started(int nodes) {
         var cluster = new RaftCluster(folder);
         cluster.times = new RaftConfig.Times(PATIENT, PATIENT, Duration.ofSeconds(10), Duration.ofMillis(50));
+        cluster.electionMax = StoreCluster.LONG; // each split vote costs up to eight seconds
         for (var i = 1; i <= nodes; i++) cluster.member("n" + i).start();
         return cluster;
     }

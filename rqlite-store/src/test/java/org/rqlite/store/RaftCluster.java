@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.rqlite.engine.log.ConnectionState;
@@ -30,6 +31,7 @@ final class RaftCluster implements AutoCloseable {
 
     long snapshotEntries = 1_000_000;
     RaftConfig.Times times = RaftConfig.Times.DEFAULT;
+    Duration electionMax = RaftMember.LONG;
 
     private final Path folder;
     private final Map<String, RaftMember> members = new LinkedHashMap<>();
@@ -88,7 +90,7 @@ final class RaftCluster implements AutoCloseable {
     /// The one found by the look that found one: the next may find none.
     private RaftMember await(String what, Predicate<RaftMember> wanted) {
         var found = new AtomicReference<Optional<RaftMember>>(Optional.empty());
-        eventually(what, () -> {
+        eventually(what, electionMax, () -> {
             found.set(leaders().filter(wanted).findFirst());
             return found.get().isPresent();
         });
@@ -152,8 +154,12 @@ final class RaftCluster implements AutoCloseable {
                 .hasSize(1);
     }
 
-    static void eventually(String what, java.util.function.BooleanSupplier condition) {
-        assertThat(Polling.until(condition, StoreCluster.LONG)).as(what).isTrue();
+    static void eventually(String what, BooleanSupplier condition) {
+        eventually(what, RaftMember.LONG, condition);
+    }
+
+    private static void eventually(String what, Duration most, BooleanSupplier condition) {
+        assertThat(Polling.until(condition, most)).as(what).isTrue();
     }
 
     @Override

@@ -20,7 +20,7 @@ class ComposeIT {
     private static final Path FILE = Path.of(System.getProperty("basedir", ""), "../packaging/docker/compose.yaml")
             .toAbsolutePath()
             .normalize();
-    private static final Duration READY_MAX = Duration.ofMinutes(2); // as long as a node waits for its cluster
+    private static final Duration READY_MAX = Duration.ofSeconds(60);
 
     @Test
     void threeNodesFormAClusterAndComeBack(@TempDir Path folder) throws Exception {
