@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.http;
 
-import java.io.IOException;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Set;
@@ -51,17 +50,5 @@ public enum Deadline {
                 given.contains(WRITE) ? time : LONG,
                 given.contains(IDLE) ? time : LONG);
         return TestNode.start(TestNode.with(TestNode.config(), timeouts));
-    }
-
-    /// A step that ends when the server closes a connection.
-    public interface Step {
-        void run() throws IOException;
-    }
-
-    /// How long a step takes.
-    public static Duration duration(Step step) throws IOException {
-        var start = System.nanoTime();
-        step.run();
-        return Duration.ofNanos(System.nanoTime() - start);
     }
 }

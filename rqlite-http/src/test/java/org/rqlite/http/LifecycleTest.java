@@ -16,6 +16,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.rqlite.api.Served;
+import org.rqlite.testkit.Elapsed;
+import org.rqlite.testkit.Eventually;
 
 class LifecycleTest {
     @Test
@@ -65,7 +67,7 @@ class LifecycleTest {
         var node = TestNode.start();
         node.database.set((_, sink) -> {
             begun.countDown();
-            Eventually.pass(Duration.ofMillis(800));
+            Eventually.pause(Duration.ofMillis(800));
             sink.executed(1, 1, 0);
             return Served.LOCALLY;
         });
@@ -89,7 +91,7 @@ class LifecycleTest {
             idle.send(RawClient.get("/readyz"));
             idle.answer();
 
-            assertThat(Deadline.duration(node::close)).isLessThan(Deadline.STRUCK_MAX);
+            assertThat(Elapsed.of(node::close)).isLessThan(Deadline.STRUCK_MAX);
             silent.awaitClose();
             idle.awaitClose();
             node.close(); // again
@@ -101,7 +103,7 @@ class LifecycleTest {
         var node = TestNode.start();
         node.warmUp();
 
-        assertThat(Deadline.duration(node::close)).isLessThan(Duration.ofSeconds(5));
+        assertThat(Elapsed.of(node::close)).isLessThan(Duration.ofSeconds(5));
     }
 
     @Test

@@ -13,6 +13,8 @@ import org.rqlite.api.ConsistencyLevel;
 import org.rqlite.api.LeaderNotFoundException;
 import org.rqlite.api.Request;
 import org.rqlite.api.Served;
+import org.rqlite.testkit.Elapsed;
+import org.rqlite.testkit.Eventually;
 
 class WarmUpTest {
     private static final int REQUESTS = 50;
@@ -22,7 +24,7 @@ class WarmUpTest {
     void readsUntilTheServerIsWarmAndWritesNothing() {
         try (var node = TestNode.start();
                 var _ = WarmUp.start(node.address(), node.requests::size, AT_ONCE)) {
-            Eventually.holds("warm", () -> node.requests.size() >= REQUESTS);
+            Eventually.await("warm", () -> node.requests.size() >= REQUESTS);
 
             assertThat(node.requests).allSatisfy(request -> {
                 assertThat(request.kind()).isEqualTo(Request.Kind.REQUEST);
@@ -43,7 +45,7 @@ class WarmUpTest {
                 return REQUESTS;
             };
             try (var _ = WarmUp.start(node.address(), answered, AT_ONCE)) {
-                Eventually.holds("all have looked", () -> looked.get() == 3);
+                Eventually.await("all have looked", () -> looked.get() == 3);
             }
             assertThat(node.requests).isEmpty();
         }
@@ -59,7 +61,7 @@ class WarmUpTest {
                 return Served.LOCALLY;
             });
             try (var _ = WarmUp.start(node.address(), node.requests::size, AT_ONCE)) {
-                Eventually.holds("warm", () -> node.requests.size() >= REQUESTS);
+                Eventually.await("warm", () -> node.requests.size() >= REQUESTS);
             }
         }
     }
@@ -71,14 +73,14 @@ class WarmUpTest {
         try (var node = TestNode.start()) {
             node.database.set((_, sink) -> {
                 begun.countDown();
-                Eventually.holds("may end", () -> mayEnd.getCount() == 0);
+                Eventually.await("may end", () -> mayEnd.getCount() == 0);
                 sink.executed(1, 1, 0);
                 return Served.LOCALLY;
             });
             var warmUp = WarmUp.start(node.address(), node.requests::size, AT_ONCE);
             assertThat(begun.await(20, TimeUnit.SECONDS)).isTrue();
 
-            assertThat(Deadline.duration(warmUp::close)).isLessThan(Duration.ofSeconds(4));
+            assertThat(Elapsed.of(warmUp::close)).isLessThan(Duration.ofSeconds(4));
             mayEnd.countDown();
         }
     }

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.rqlite.testkit.Eventually;
 
 /// Three nodes, one command line: how they get into a cluster, again and again.
 class ClusterFormsIT {

@@ -20,6 +20,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rqlite.testkit.Eventually;
 
 /// Ten thousand clients that do nothing, two thousand that are slow, and one that takes 64 MB in small bites, on a heap
 /// of
@@ -91,7 +92,7 @@ class CrowdIT {
             var bite = new byte[512 << 10];
             var taken = 0L;
             for (int count; (count = answer.readNBytes(bite, 0, bite.length)) > 0; taken += count) {
-                Eventually.within(Duration.ofMillis(100), () -> false);
+                Eventually.pause(Duration.ofMillis(100));
             }
             return taken;
         }

@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rqlite.testkit.Eventually;
 
 /// `kill -9` between the pieces of a request that is too large for one entry of the log (S8).
 class LargeRequestCrashIT {

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rqlite.disco.testkit.Signals;
+import org.rqlite.testkit.Eventually;
 
 /// The machine stands still for longer than an election takes, as a virtual one does that is moved.
 @Tag("alone") // it measures time

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rqlite.testkit.Eventually;
 import org.rqlite.testkit.Ports;
 
 /// The README's sessions in a shell, as written: each command must print what the README shows below it.

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.rqlite.testkit.Eventually;
 import org.rqlite.testkit.Ports;
 
 /// A real nginx or HAProxy before a node, on loopback, with as little configuration as people write.

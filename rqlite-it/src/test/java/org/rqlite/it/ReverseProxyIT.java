@@ -14,6 +14,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rqlite.testkit.Eventually;
 
 /// Reverse proxies speak HTTP/1.0 unless they are told otherwise.
 class ReverseProxyIT {

@@ -10,6 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rqlite.testkit.Eventually;
 
 /// How a node stops, and what its exit status says.
 @Tag("alone") // it measures time

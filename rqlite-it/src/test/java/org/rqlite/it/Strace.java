@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.rqlite.testkit.Eventually;
 
 /// A `strace` attached to a running node: it counts system calls, or makes them fail.
 public final class Strace implements AutoCloseable {

@@ -3,6 +3,7 @@ package org.rqlite.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -15,12 +16,10 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +29,7 @@ import org.rqlite.server.flags.LaunchCommand;
 import org.rqlite.server.logging.LogConfig;
 import org.rqlite.server.logging.Logging;
 import org.rqlite.server.security.Security;
+import org.rqlite.testkit.Eventually;
 import org.rqlite.testkit.Ports;
 
 /// A whole node within this process. Alone: it looks at the log of the process.
@@ -268,23 +268,16 @@ class NodeTest {
     }
 
     private void awaitLog(String text) {
-        var deadline = System.nanoTime() + Duration.ofSeconds(20).toNanos();
-        while (!log.toString(StandardCharsets.UTF_8).contains(text)) {
-            if (System.nanoTime() > deadline) throw new AssertionError("no '" + text + "' in " + log);
-            LockSupport.parkNanos(Duration.ofMillis(5).toNanos());
-        }
+        Eventually.passes(() -> assertThat(log.toString(StandardCharsets.UTF_8)).contains(text));
     }
 
     private Path data() {
         return folder.resolve("data");
     }
 
-    private void awaitReady() throws Exception {
-        var deadline = System.nanoTime() + Duration.ofSeconds(20).toNanos();
-        while (!get("/readyz").contains("[+]db ok")) {
-            if (System.nanoTime() > deadline) throw new AssertionError("not ready: " + get("/readyz"));
-            LockSupport.parkNanos(Duration.ofMillis(5).toNanos());
-        }
+    private void awaitReady() {
+        Eventually.passes(
+                () -> assertThat(assertDoesNotThrow(() -> get("/readyz"))).contains("[+]db ok"));
     }
 
     private String get(String path) throws Exception {

@@ -30,6 +30,7 @@ import org.rqlite.api.NotOpenException;
 import org.rqlite.api.OverloadedException;
 import org.rqlite.api.SinkClosedException;
 import org.rqlite.api.SnapshotResult;
+import org.rqlite.testkit.Eventually;
 
 /// Backups of the only node of a cluster.
 @Tag("long")
@@ -176,7 +177,7 @@ class BackupTest {
             copies.add(Thread.ofVirtual()
                     .start(() -> node.store.services().backups().backUp(BackupFile.of(Form.ROLLBACK_FILE), slow)));
         }
-        TestNode.eventually(() -> slow.waiting.get() == 4);
+        Eventually.await(() -> slow.waiting.get() == 4);
 
         assertThatThrownBy(() -> node.store.services().backups().backUp(BackupFile.of(Form.SQL_TEXT), (_, _, _) -> {}))
                 .isInstanceOf(OverloadedException.class)

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rqlite.testkit.Eventually;
 
 /// A whole store, real Ratis included, started on folders that a crash or a failing disk left.
 @Tag("long")
@@ -117,7 +118,7 @@ class DamagedFolderTest {
         Files.setLastModifiedTime(file, Files.getLastModifiedTime(data.resolve("db/CLEAN"))); // as if by itself
 
         var node = TestNode.started(data);
-        TestNode.eventually(() -> !node.halts.isEmpty());
+        Eventually.await(() -> !node.halts.isEmpty());
 
         assertThat(node.halts.getFirst()).startsWith("CORRUPT " + file + " fails its checksum");
         node.store.crash();

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rqlite.api.OverloadedException;
+import org.rqlite.testkit.Eventually;
 
 /// One voter of three whose disk has nothing left but its reserve.
 @Tag("long")
@@ -27,7 +28,7 @@ class DiskReserveClusterTest {
             followers.getFirst().close();
             followers.getFirst().configured = config -> DiskReserveTest.ALL_OF_IT.apply(usual.apply(config));
             followers.getFirst().open();
-            TestNode.eventually(() -> new Counts(leader.metrics()).of("rqlite_disk_low") == 1);
+            Eventually.await(() -> new Counts(leader.metrics()).of("rqlite_disk_low") == 1);
 
             for (var asked : cluster.running().toList()) {
                 assertThatThrownBy(() -> asked.execute("INSERT INTO t VALUES(3)"))
@@ -40,7 +41,7 @@ class DiskReserveClusterTest {
             followers.getFirst().close();
             followers.getFirst().configured = usual;
             followers.getFirst().open();
-            TestNode.eventually(() -> new Counts(leader.metrics()).of("rqlite_disk_low") == 0);
+            Eventually.await(() -> new Counts(leader.metrics()).of("rqlite_disk_low") == 0);
             assertThat(followers.getLast().execute("INSERT INTO t VALUES(3)")).containsExactly("executed id=3 rows=1");
         }
     }

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.rqlite.api.ConsistencyLevel;
 import org.rqlite.api.OverloadedException;
 import org.rqlite.api.Request;
+import org.rqlite.testkit.Eventually;
 
 /// A node that keeps more of its disk in reserve than there is.
 class DiskReserveTest {
@@ -35,7 +36,7 @@ class DiskReserveTest {
         node.execute("CREATE TABLE t(i INTEGER PRIMARY KEY, x)", "INSERT INTO t VALUES(1, 'a'), (2, 'b'), (3, 'c')");
         node.configured = ALL_OF_IT;
         node.restart();
-        TestNode.eventually(() -> new Counts(node.metrics).of("rqlite_disk_low") == 1);
+        Eventually.await(() -> new Counts(node.metrics).of("rqlite_disk_low") == 1);
     }
 
     @AfterEach

@@ -20,6 +20,7 @@ import org.rqlite.api.DatabaseSource;
 import org.rqlite.api.InvalidDatabaseException;
 import org.rqlite.api.NotLeaderException;
 import org.rqlite.api.RefusedException;
+import org.rqlite.testkit.Eventually;
 
 /// Databases that are loaded into a cluster.
 @Tag("long")
@@ -93,7 +94,7 @@ class LoadClusterTest {
                 return e.mayHaveCommitted() ? "unknown" : "nothing changed";
             }
         });
-        TestNode.eventually(() -> new Counts(leader.metrics()).of("rqlite_peer_requests_total load") >= 1);
+        Eventually.await(() -> new Counts(leader.metrics()).of("rqlite_peer_requests_total load") >= 1);
         leader.execute("INSERT INTO t VALUES('meanwhile')");
         leader.crash();
 
@@ -110,7 +111,7 @@ class LoadClusterTest {
         cluster.awaitEverywhere(
                 "SELECT group_concat(name) FROM sqlite_schema WHERE name IN ('t', 'u')", tables.getLast());
         // no upload is left that holds snapshots back
-        TestNode.eventually(() -> other.store().services().cluster().takeSnapshot(Duration.ofSeconds(1)) != null
+        Eventually.await(() -> other.store().services().cluster().takeSnapshot(Duration.ofSeconds(1)) != null
                 && new Counts(other.metrics()).of("rqlite_snapshots_total taken") > 0);
     }
 

@@ -29,6 +29,7 @@ import org.rqlite.api.Backup.Form;
 import org.rqlite.api.InvalidDatabaseException;
 import org.rqlite.api.OverloadedException;
 import org.rqlite.api.SinkClosedException;
+import org.rqlite.testkit.Eventually;
 
 /// Databases that are loaded into the only node of a cluster.
 @Tag("long")
@@ -264,7 +265,7 @@ class LoadTest {
         for (var i = 0; i < 3; i++) load(DatabaseFiles.ofRows(folder.resolve("file" + i), 60_000));
 
         // 180 MB went through it, and 64 MB stay
-        TestNode.eventually(() -> logBytes() < 150_000_000);
+        Eventually.await(() -> logBytes() < 150_000_000);
         assertThat(node.query(ROWS)).endsWith("row 60000 60000000");
     }
 

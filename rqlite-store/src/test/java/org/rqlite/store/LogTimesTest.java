@@ -15,6 +15,7 @@ import org.rqlite.api.Formation;
 import org.rqlite.api.metrics.Distribution;
 import org.rqlite.api.metrics.Sample;
 import org.rqlite.store.raft.timing.RatisTimers;
+import org.rqlite.testkit.Eventually;
 
 /// What real stores measure of their logs.
 @Tag("long")
@@ -38,7 +39,7 @@ class LogTimesTest {
             assertThat(times(node, SYNC).count() - syncs.count()).isGreaterThanOrEqualTo(WRITES);
             assertThat(times(node, SYNC).sum()).isGreaterThan(syncs.sum());
             // the last entry is served a moment before its time is taken
-            TestNode.eventually(() -> times(node, APPEND).count() - appends.count() >= WRITES);
+            Eventually.await(() -> times(node, APPEND).count() - appends.count() >= WRITES);
             assertThat(times(node, APPEND).sum()).isGreaterThan(appends.sum());
         }
     }

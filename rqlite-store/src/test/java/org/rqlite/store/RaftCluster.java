@@ -15,14 +15,13 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.rqlite.engine.log.ConnectionState;
 import org.rqlite.engine.log.Entry;
 import org.rqlite.engine.log.ReplicatedRecord;
 import org.rqlite.store.raft.RaftConfig;
-import org.rqlite.store.wait.Polling;
+import org.rqlite.testkit.Eventually;
 
 /// Several nodes of the consensus layer in this JVM, each with its own SQLite, joined by links that can be
 /// cut.
@@ -64,7 +63,10 @@ final class RaftCluster implements AutoCloseable {
         }
         var leader = leader();
         leader.node().proposer().propose(new Entry.Founded(record(ids)));
-        eventually("founded", () -> leader.node().applied().record().isPresent());
+        Eventually.await(
+                RaftMember.LONG,
+                "founded",
+                () -> leader.node().applied().record().isPresent());
         leader.execute("CREATE TABLE t (k INTEGER PRIMARY KEY, v)");
         return this;
     }
@@ -90,7 +92,7 @@ final class RaftCluster implements AutoCloseable {
     /// The one found by the look that found one: the next may find none.
     private RaftMember await(String what, Predicate<RaftMember> wanted) {
         var found = new AtomicReference<Optional<RaftMember>>(Optional.empty());
-        eventually(what, electionMax, () -> {
+        Eventually.await(electionMax, what, () -> {
             found.set(leaders().filter(wanted).findFirst());
             return found.get().isPresent();
         });
@@ -139,7 +141,7 @@ final class RaftCluster implements AutoCloseable {
 
     /// Waits until all running nodes have applied the same, and compares what they hold (I2).
     void assertEqual() {
-        eventually("all have applied the same", () -> {
+        Eventually.await(RaftMember.LONG, "all have applied the same", () -> {
             var leader = leader();
             var index = leader.node().commitIndex();
             return running().stream()
@@ -152,14 +154,6 @@ final class RaftCluster implements AutoCloseable {
         assertThat(dumps).as("databases").hasSize(1);
         assertThat(running().stream().map(m -> m.node().applied().record()).distinct())
                 .hasSize(1);
-    }
-
-    static void eventually(String what, BooleanSupplier condition) {
-        eventually(what, RaftMember.LONG, condition);
-    }
-
-    private static void eventually(String what, Duration most, BooleanSupplier condition) {
-        assertThat(Polling.until(condition, most)).as(what).isTrue();
     }
 
     @Override

@@ -3,7 +3,6 @@ package org.rqlite.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.rqlite.store.RaftCluster.eventually;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,6 +22,7 @@ import org.rqlite.store.raft.Members;
 import org.rqlite.store.raft.MembershipException;
 import org.rqlite.store.raft.RaftConfig;
 import org.rqlite.store.wait.Polling;
+import org.rqlite.testkit.Eventually;
 
 /// Three real nodes with real SQLite in one JVM.
 @Tag("long")
@@ -106,7 +106,10 @@ class RaftClusterTest {
             cluster.leader().node().transferTo(Optional.of(next.id), SHORT);
             for (var i = 0; i < 100; i++) cluster.leader().execute("INSERT INTO t(v) VALUES (" + i + ")");
             assertThat(next.node().takeSnapshot(RaftMember.LONG)).isTrue();
-            eventually("the log begins right behind", () -> next.node().view().firstIndex() == last + 1);
+            Eventually.await(
+                    RaftMember.LONG,
+                    "the log begins right behind",
+                    () -> next.node().view().firstIndex() == last + 1);
 
             late.start();
 
@@ -124,8 +127,10 @@ class RaftClusterTest {
 
             late.fetches = false;
             late.start();
-            eventually(
-                    "it knows the leader", () -> late.node().view().leaderId().isPresent());
+            Eventually.await(
+                    RaftMember.LONG,
+                    "it knows the leader",
+                    () -> late.node().view().leaderId().isPresent());
             cluster.leader().execute("INSERT INTO t(v) VALUES ('more')");
             assertThat(late.fetched.get()).isZero();
             late.fetches = true;
@@ -162,7 +167,7 @@ class RaftClusterTest {
             purgeTheLog(cluster);
             late.afterFetch = () -> cluster.isolate(late); // nobody calls for it any more
             late.start();
-            eventually("it was fetched", () -> late.fetched.get() == 1);
+            Eventually.await(RaftMember.LONG, "it was fetched", () -> late.fetched.get() == 1);
             late.crash();
             cluster.heal();
 
@@ -212,7 +217,7 @@ class RaftClusterTest {
 
             assertThat(cluster.leader().node().members().voters()).hasSize(2).doesNotContain(gone.id);
             cluster.leader().node().remove(gone.id, RaftMember.LONG); // absent: nothing to do
-            eventually("it knows", () -> gone.node().isRemoved());
+            Eventually.await(RaftMember.LONG, "it knows", () -> gone.node().isRemoved());
             cluster.leader().execute("INSERT INTO t VALUES (3, 'two')");
             assertThat(gone.halts).isEmpty();
             gone.stop();
@@ -226,7 +231,7 @@ class RaftClusterTest {
             cluster.leader().execute("INSERT INTO t VALUES (1, 'a')");
             var gone = cluster.followers().getFirst();
             cluster.leader().node().remove(gone.id, RaftMember.LONG);
-            eventually("it knows", () -> gone.node().isRemoved());
+            Eventually.await(RaftMember.LONG, "it knows", () -> gone.node().isRemoved());
             cluster.leader().execute("INSERT INTO t VALUES (2, 'b')");
 
             gone.node().awaitMembership(RaftCluster.CLUSTER);
@@ -250,7 +255,8 @@ class RaftClusterTest {
                     .isEqualTo(new Members(List.of("n1"), List.of("n2"), List.of(), List.of()));
             cluster.leader().execute("INSERT INTO t VALUES (1, 'a')");
             cluster.assertEqual();
-            eventually(
+            Eventually.await(
+                    RaftMember.LONG,
                     "it hears the leader",
                     () -> learner.node().view().sinceContact().isPresent());
             learner.crash();
@@ -337,7 +343,10 @@ class RaftClusterTest {
             var leader = cluster.leaderOtherThan(restarted);
             restarted.stop();
             restarted.start();
-            eventually("a leader is known", () -> restarted.node().leaderId().isPresent());
+            Eventually.await(
+                    RaftMember.LONG,
+                    "a leader is known",
+                    () -> restarted.node().leaderId().isPresent());
 
             leader.node().transferTo(Optional.of(restarted.id), SHORT);
 
@@ -369,7 +378,7 @@ class RaftClusterTest {
             var asked = new ArrayList<Throwable>();
             var successor = new RaftMember[1];
             // it is asked again and again, while it believes to lead and later
-            eventually("another leader", () -> {
+            Eventually.await(RaftMember.LONG, "another leader", () -> {
                 try {
                     asked.add(new AssertionError("answered " + old.readIndex(Duration.ofMillis(100))));
                 } catch (DatabaseException e) {

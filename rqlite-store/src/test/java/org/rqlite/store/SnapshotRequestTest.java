@@ -21,6 +21,7 @@ import org.rqlite.api.ResultSink;
 import org.rqlite.api.Row;
 import org.rqlite.api.SnapshotResult;
 import org.rqlite.api.Statement;
+import org.rqlite.testkit.Eventually;
 
 /// Snapshots that an operator asks for.
 class SnapshotRequestTest {
@@ -65,7 +66,7 @@ class SnapshotRequestTest {
 
         read.goesOn.countDown();
         reader.join();
-        TestNode.eventually(
+        Eventually.await(
                 () -> node.store.services().cluster().takeSnapshot(TestNode.LONG) == SnapshotResult.NOTHING_NEW);
     }
 

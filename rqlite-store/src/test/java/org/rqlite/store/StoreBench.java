@@ -17,6 +17,7 @@ import org.rqlite.api.ReadPolicy;
 import org.rqlite.api.Readiness;
 import org.rqlite.api.Request;
 import org.rqlite.api.Statement;
+import org.rqlite.testkit.Eventually;
 import org.rqlite.testkit.Ports;
 
 /// Measures writes through a store without HTTP: virtual threads in a closed loop. Run by hand:
@@ -33,8 +34,7 @@ final class StoreBench {
                 new StoreConfig.Addresses("127.0.0.1", Ports.free(), "localhost:4002", "http://localhost:4001"));
         var store = Store.open(config, StoreBench::halt, InstantSource.system(), new SplittableRandom());
         store.formation().foundAlone();
-        TestNode.eventually(
-                () -> store.services().cluster().readiness(false, TestNode.LONG) instanceof Readiness.Ready);
+        Eventually.await(() -> store.services().cluster().readiness(false, TestNode.LONG) instanceof Readiness.Ready);
         store.services()
                 .database()
                 .run(write("CREATE TABLE IF NOT EXISTS t(id INTEGER PRIMARY KEY, name TEXT)"), new Collected());

@@ -2,6 +2,7 @@
 package org.rqlite.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -10,7 +11,6 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -18,6 +18,7 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.rqlite.api.DatabaseException;
 import org.rqlite.api.Peer;
 import org.rqlite.api.Readiness;
+import org.rqlite.testkit.Eventually;
 import org.rqlite.testkit.Ports;
 
 /// Several stores in this process, with a network between them that can be cut.
@@ -178,20 +179,16 @@ final class StoreCluster implements AutoCloseable {
         links.healAll();
     }
 
-    /// Polls until the assertions hold; then a failure is the last one.
+    /// Runs assertions until they pass. A request that the cluster cannot serve yet counts as a failed assertion.
     static void eventually(ThrowingCallable assertions) {
-        var end = System.nanoTime() + LONG.toNanos();
-        while (true) {
-            try {
-                assertions.call();
-                return;
-            } catch (AssertionError | DatabaseException e) {
-                if (System.nanoTime() - end >= 0) throw e;
-            } catch (Throwable e) {
-                throw new AssertionError(e);
+        Eventually.passes(LONG, () -> {
+            switch (catchThrowable(assertions)) {
+                case null -> {}
+                case AssertionError e -> throw e;
+                case DatabaseException e -> throw new AssertionError(e);
+                case Throwable e -> throw new IllegalStateException(e);
             }
-            LockSupport.parkNanos(20_000_000);
-        }
+        });
     }
 
     /// The members as a node names them.

@@ -4,7 +4,6 @@ package org.rqlite.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.rqlite.api.ConsistencyLevel.NONE;
 import static org.rqlite.api.ConsistencyLevel.STRONG;
-import static org.rqlite.store.TestNode.eventually;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,6 +17,7 @@ import org.rqlite.api.ReadPolicy;
 import org.rqlite.api.Request;
 import org.rqlite.api.SnapshotResult;
 import org.rqlite.api.Statement;
+import org.rqlite.testkit.Eventually;
 
 class StoreMetricsTest {
     @TempDir
@@ -106,7 +106,7 @@ class StoreMetricsTest {
         assertThat(counts.of("rqlite_raft_leader")).isEqualTo(1);
         assertThat(counts.of("rqlite_raft_term")).isPositive();
         assertThat(counts.of("rqlite_raft_voters")).isEqualTo(1);
-        eventually(() -> counts.of("rqlite_raft_applied_index") == counts.of("rqlite_raft_commit_index"));
+        Eventually.await(() -> counts.of("rqlite_raft_applied_index") == counts.of("rqlite_raft_commit_index"));
         assertThat(counts.of("rqlite_db_wal_bytes")).isPositive();
         assertThat(counts.of("rqlite_db_main_bytes")).isPositive();
     }

@@ -22,6 +22,7 @@ import org.rqlite.api.Diagnostic;
 import org.rqlite.api.NotOpenException;
 import org.rqlite.api.Readiness;
 import org.rqlite.api.Request;
+import org.rqlite.testkit.Eventually;
 
 /// What a store finds when it is opened again.
 @Execution(ExecutionMode.CONCURRENT) // a node's end takes a second of waiting
@@ -182,7 +183,7 @@ class StoreRestartTest {
             var moved = node.store.services().cluster().self();
 
             assertThat(moved.raftAddress()).isNotEqualTo(before.raftAddress());
-            TestNode.eventually(() -> node.store
+            Eventually.await(() -> node.store
                     .services()
                     .cluster()
                     .nodes(TestNode.LONG)

@@ -21,8 +21,6 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import org.rqlite.api.ConsistencyLevel;
 import org.rqlite.api.Diagnostic;
@@ -33,6 +31,7 @@ import org.rqlite.api.Request;
 import org.rqlite.api.Statement;
 import org.rqlite.api.metrics.Metrics;
 import org.rqlite.security.PeerSecurity;
+import org.rqlite.testkit.Eventually;
 import org.rqlite.testkit.Ports;
 
 /// A store on a temporary folder and a free port, with short ways to ask it.
@@ -77,7 +76,7 @@ public final class TestNode implements AutoCloseable {
                         PeerSecurity.none()));
         if (store.formation().stage() instanceof Formation.Stage.Outside)
             store.formation().foundAlone();
-        eventually(() -> store.services().cluster().readiness(true, LONG) instanceof Readiness.Ready);
+        Eventually.await(() -> store.services().cluster().readiness(true, LONG) instanceof Readiness.Ready);
         return this;
     }
 
@@ -89,7 +88,7 @@ public final class TestNode implements AutoCloseable {
     /// A node on a copy of the folder as it is now: what `kill -9` at this moment would leave. Copied again if a
     /// snapshot came in between, since no kill leaves one file from before it and another from after it.
     TestNode crashed(Path copy) {
-        eventually(() -> {
+        Eventually.await(() -> {
             var before = snapshotFiles();
             return copyTo(copy) && before.equals(snapshotFiles());
         });
@@ -175,14 +174,5 @@ public final class TestNode implements AutoCloseable {
     static Request request(Request.Kind kind, ReadPolicy read, String... sql) {
         var statements = Arrays.stream(sql).map(Statement::of).toList();
         return new Request(kind, statements, false, read, Duration.ZERO, LONG);
-    }
-
-    /// Polls until the condition holds; fails after a long time.
-    static void eventually(BooleanSupplier condition) {
-        var end = System.nanoTime() + LONG.toNanos();
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime()).as("waited for too long").isLessThan(end);
-            LockSupport.parkNanos(1_000_000);
-        }
     }
 }

@@ -20,7 +20,8 @@ import org.rqlite.api.disco.RegistryDiscovery;
 import org.rqlite.api.disco.RegistryDiscovery.Hold;
 import org.rqlite.api.disco.VersionedValue;
 import org.rqlite.disco.testkit.HostileServer;
-import org.rqlite.disco.testkit.Waiting;
+import org.rqlite.testkit.Elapsed;
+import org.rqlite.testkit.Eventually;
 
 /// What answers is not Consul, or not one to be believed.
 @Tag("long")
@@ -55,7 +56,7 @@ class ConsulHostileTest {
     void aReadTakesNothingForAnAnswerThatIsNone(String answer) {
         try (var server = HostileServer.answering(answer);
                 var registry = open(server)) {
-            var time = Waiting.time(
+            var time = Elapsed.of(
                     () -> assertThatThrownBy(() -> registry.read("x")).isInstanceOf(DiscoveryException.class));
             assertThat(time).isLessThan(LONGEST_CALL);
         }
@@ -109,7 +110,7 @@ class ConsulHostileTest {
                     }
                 });
                 var registry = open(server)) {
-            var time = Waiting.time(() -> assertThatThrownBy(() -> registry.read("x"))
+            var time = Elapsed.of(() -> assertThatThrownBy(() -> registry.read("x"))
                     .isInstanceOf(DiscoveryException.class)
                     .hasMessageContaining("more than 1048576 bytes"));
 
@@ -125,11 +126,11 @@ class ConsulHostileTest {
                     for (var octet : (OK + "Content-Length: 100000\r\n\r\n" + " ".repeat(100_000))
                             .getBytes(StandardCharsets.ISO_8859_1)) {
                         connection.getOutputStream().write(octet);
-                        Waiting.throughout(Duration.ofMillis(100), "", () -> true);
+                        Eventually.pause(Duration.ofMillis(100));
                     }
                 });
                 var registry = open(server)) {
-            var time = Waiting.time(
+            var time = Elapsed.of(
                     () -> assertThatThrownBy(() -> registry.read("x")).isInstanceOf(DiscoveryException.class));
 
             assertThat(time).isLessThan(LONGEST_CALL);

@@ -14,7 +14,7 @@ import org.rqlite.api.disco.RegistryDiscovery;
 import org.rqlite.api.disco.RegistryDiscovery.Hold;
 import org.rqlite.disco.testkit.ConsulServer;
 import org.rqlite.disco.testkit.TakenLog;
-import org.rqlite.disco.testkit.Waiting;
+import org.rqlite.testkit.Eventually;
 
 /// Real Consuls that make sessions otherwise than a new one does.
 @Tag("long")
@@ -46,7 +46,7 @@ class ConsulSessionTest {
         try (var here = ConsulServer.start();
                 var there = ConsulServer.startWith(
                         "\"datacenter\": \"far\", \"retry_join_wan\": [\"" + here.wanAddress() + "\"]")) {
-            Waiting.until(
+            Eventually.await(
                     Duration.ofSeconds(30),
                     "both know each other",
                     () -> here.ask("GET", "catalog/datacenters", "").contains("far"));

@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.rqlite.api.disco.DiscoveryException;
-import org.rqlite.disco.testkit.Waiting;
+import org.rqlite.testkit.Eventually;
 
 /// A resolver that hangs, as one does whose servers are gone.
 class SystemLookupTest {
@@ -37,7 +37,7 @@ class SystemLookupTest {
         var lookup = new SystemLookup("rqlite", 4002, this::hang, SHORT);
 
         givesUp(lookup);
-        Waiting.until(LONG, "asked for the first call", () -> asked.get() == 1); // by a thread of its own
+        Eventually.await(LONG, "asked for the first call", () -> asked.get() == 1); // by a thread of its own
         for (int call = 1; call < 5; call++) givesUp(lookup);
 
         assertThat(asked).hasValue(1);

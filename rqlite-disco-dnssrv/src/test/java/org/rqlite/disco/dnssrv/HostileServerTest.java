@@ -26,7 +26,7 @@ import org.rqlite.api.disco.DiscoveryException;
 import org.rqlite.api.disco.DiscoverySettings;
 import org.rqlite.api.disco.HostPort;
 import org.rqlite.disco.dnssrv.HostileServer.Behaviour;
-import org.rqlite.disco.testkit.Waiting;
+import org.rqlite.testkit.Eventually;
 import org.xbill.DNS.ARecord;
 import org.xbill.DNS.CNAMERecord;
 import org.xbill.DNS.DClass;
@@ -114,7 +114,7 @@ class HostileServerTest {
             assertThat(Duration.ofNanos(System.nanoTime() - start)).as(name).isLessThan(LONGEST);
             assertThat(discovery.state().facts()).as(name).containsKey("last_error");
             server.turn(query -> new byte[][] {good(query)});
-            Waiting.until(RECOVERY, name + ", and then a right answer", () -> isAnsweredRightly(discovery));
+            Eventually.await(RECOVERY, name + ", and then a right answer", () -> isAnsweredRightly(discovery));
             assertThat(discovery.state().facts()).as(name).doesNotContainKey("last_error");
         }
     }

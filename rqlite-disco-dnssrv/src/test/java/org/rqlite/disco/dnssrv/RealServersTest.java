@@ -23,8 +23,8 @@ import org.rqlite.api.disco.AddressDiscovery;
 import org.rqlite.api.disco.DiscoveryException;
 import org.rqlite.api.disco.DiscoverySettings;
 import org.rqlite.disco.testkit.DnsServer;
-import org.rqlite.disco.testkit.Waiting;
 import org.rqlite.disco.testkit.Zone;
+import org.rqlite.testkit.Eventually;
 import org.rqlite.testkit.Ports;
 import org.xbill.DNS.Name;
 
@@ -91,7 +91,7 @@ class RealServersTest {
         try (var _ = start(kind, zone);
                 var discovery =
                         open(Timing.DEFAULT, "{\"name\": \"rqlite-headless\", \"service\": \"raft\"}", server)) {
-            Waiting.until(RECOVERY, "an answer", () -> isAnsweredRightly(discovery));
+            Eventually.await(RECOVERY, "an answer", () -> isAnsweredRightly(discovery));
         }
     }
 
@@ -214,7 +214,7 @@ class RealServersTest {
                         dead,
                         new InetSocketAddress(LOOPBACK, silent.getLocalPort()),
                         server)) {
-            Waiting.until(RECOVERY, "an answer of the third", () -> isAnsweredRightly(discovery));
+            Eventually.await(RECOVERY, "an answer of the third", () -> isAnsweredRightly(discovery));
         }
     }
 

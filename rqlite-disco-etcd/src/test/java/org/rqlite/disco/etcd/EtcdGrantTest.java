@@ -15,7 +15,7 @@ import org.rqlite.api.disco.RegistryDiscovery;
 import org.rqlite.api.disco.RegistryDiscovery.Hold;
 import org.rqlite.disco.testkit.EtcdServer;
 import org.rqlite.disco.testkit.TakenLog;
-import org.rqlite.disco.testkit.Waiting;
+import org.rqlite.testkit.Eventually;
 
 /// Real etcds that grant logins and leases otherwise than they were asked for.
 @Tag("long")
@@ -48,7 +48,7 @@ class EtcdGrantTest {
         try (var server = EtcdServer.startWith("--election-timeout", "20000");
                 var log = new TakenLog(PACKAGE);
                 var registry = open(server, "")) {
-            Waiting.until(
+            Eventually.await(
                     Duration.ofMinutes(1),
                     "etcd grants leases",
                     () -> server.ask("lease/grant", "{\"TTL\":1}").contains("\"TTL\":\"30\""));

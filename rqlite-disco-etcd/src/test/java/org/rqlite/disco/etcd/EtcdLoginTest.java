@@ -19,7 +19,8 @@ import org.rqlite.api.disco.RegistryDiscovery;
 import org.rqlite.api.disco.RegistryDiscovery.Hold;
 import org.rqlite.disco.testkit.EtcdServer;
 import org.rqlite.disco.testkit.FirstAnswer;
-import org.rqlite.disco.testkit.Waiting;
+import org.rqlite.testkit.Elapsed;
+import org.rqlite.testkit.Eventually;
 
 /// A real etcd with users.
 @Tag("long")
@@ -81,12 +82,12 @@ class EtcdLoginTest {
             var back = Instant.now();
 
             // by the renewal alone: nothing else is asked
-            Waiting.until(
+            Eventually.await(
                     Duration.ofSeconds(30),
                     "renewed",
                     () -> lastContact(registry).isAfter(back)
                             && !registry.state().facts().containsKey("last_error"));
-            Waiting.throughout(
+            Eventually.throughout(
                     Duration.ofSeconds(12),
                     "renewed",
                     () -> !registry.state().facts().containsKey("last_error"));
@@ -106,7 +107,7 @@ class EtcdLoginTest {
                         .isInstanceOf(DiscoveryException.class)
                         .hasMessageContaining(reason);
             }
-            var time = Waiting.time(() -> assertThatThrownBy(() -> registry.read("x"))
+            var time = Elapsed.of(() -> assertThatThrownBy(() -> registry.read("x"))
                     .isInstanceOf(DiscoveryException.class)
                     .hasMessageContaining(reason)
                     .hasMessageNotContaining("secret")

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import org.rqlite.testkit.Eventually;
 import org.testcontainers.containers.ContainerLaunchException;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.wait.strategy.AbstractWaitStrategy;
@@ -124,7 +125,7 @@ final class ContainerServer implements RealServer {
                     .killContainerCmd(container.getContainerId())
                     .exec();
         }
-        Waiting.until(END, "ended: " + container.getContainerId(), () -> !container.isRunning());
+        Eventually.await(END, "ended: " + container.getContainerId(), () -> !container.isRunning());
     }
 
     @Override

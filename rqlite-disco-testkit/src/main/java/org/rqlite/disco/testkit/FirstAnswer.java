@@ -6,6 +6,7 @@ import org.rqlite.api.disco.CheckAndSet;
 import org.rqlite.api.disco.DiscoveryException;
 import org.rqlite.api.disco.RegistryDiscovery;
 import org.rqlite.api.disco.RegistryDiscovery.Hold;
+import org.rqlite.testkit.Eventually;
 
 /// Waiting for the first answers that a client of a process gets, before anything is asserted of its calls.
 ///
@@ -30,7 +31,7 @@ public final class FirstAnswer {
     ///
     /// @param registry the client; it has the key `first-answer` then
     public static void await(RegistryDiscovery registry) {
-        Waiting.until(LONGEST, "a first answer", () -> isAnswered(registry));
+        Eventually.await(LONGEST, "a first answer", () -> isAnswered(registry));
     }
 
     private static boolean isAnswered(RegistryDiscovery registry) {

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.rqlite.api.disco.CheckAndSet;
 import org.rqlite.api.disco.RegistryDiscovery;
 import org.rqlite.api.disco.RegistryDiscovery.Hold;
+import org.rqlite.testkit.Eventually;
 
 /// How long keys live on a real server: with their holder, or for ever (K1, K2).
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -54,11 +55,12 @@ public abstract class LeaseContract {
             takeOver(other, "forever", Hold.PERMANENT);
             assertThat(holder.set("formed", "formed", Hold.PERMANENT)).startsWith("Won");
 
-            Waiting.throughout(MORE_THAN_TWO_TTL, "a live holder's key", () -> is("leased", "holders"));
+            Eventually.throughout(MORE_THAN_TWO_TTL, "a live holder's key", () -> is("leased", "holders"));
             holder.kill();
 
-            Waiting.until(GONE, "a dead holder's key gone", () -> get("leased").isEmpty());
-            Waiting.throughout(
+            Eventually.await(
+                    GONE, "a dead holder's key gone", () -> get("leased").isEmpty());
+            Eventually.throughout(
                     Duration.ofSeconds(2),
                     "the keys of others",
                     () -> is("taken", "others") && is("forever", "others") && is("formed", "formed"));
@@ -72,13 +74,13 @@ public abstract class LeaseContract {
             assertThat(holder.set("paused", "one", Hold.LEASED)).startsWith("Won");
 
             holder.freeze();
-            Waiting.until(
+            Eventually.await(
                     GONE, "a frozen holder's key gone", () -> get("paused").isEmpty());
             assertThat(other.read("paused")).isEmpty();
             holder.thaw();
 
             assertThat(holder.set("paused", "two", Hold.LEASED)).startsWith("Won");
-            Waiting.throughout(MORE_THAN_TWO_TTL, "renewed under the new lease", () -> is("paused", "two"));
+            Eventually.throughout(MORE_THAN_TWO_TTL, "renewed under the new lease", () -> is("paused", "two"));
             holder.end(10);
         }
     }

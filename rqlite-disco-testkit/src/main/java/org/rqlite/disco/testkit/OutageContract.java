@@ -14,6 +14,8 @@ import org.rqlite.api.disco.DiscoveryException;
 import org.rqlite.api.disco.RegistryDiscovery;
 import org.rqlite.api.disco.RegistryDiscovery.Hold;
 import org.rqlite.api.disco.VersionedValue;
+import org.rqlite.testkit.Elapsed;
+import org.rqlite.testkit.Eventually;
 
 /// What a key-value provider does while its real server is away, and after.
 public abstract class OutageContract {
@@ -54,7 +56,7 @@ public abstract class OutageContract {
         bounded(() -> assertThat(unanswered("new")).isTrue());
         bounded(() -> assertThatThrownBy(() -> registry.await("held", Optional.empty(), Duration.ofSeconds(1)))
                 .isInstanceOf(DiscoveryException.class));
-        Waiting.until(Duration.ofSeconds(15), "15 s", () -> System.nanoTime() - frozen > 15_000_000_000L);
+        Eventually.await(Duration.ofSeconds(15), "15 s", () -> System.nanoTime() - frozen > 15_000_000_000L);
         assertThat(registry.state().facts()).containsKey("last_error");
         subject.server().thaw();
 
@@ -90,7 +92,7 @@ public abstract class OutageContract {
         subject.server().wipe();
         subject.server().restart();
 
-        Waiting.until(
+        Eventually.await(
                 RECOVERY,
                 "answers",
                 () -> answers(() -> assertThat(registry.read("forever")).isEmpty()));
@@ -115,7 +117,7 @@ public abstract class OutageContract {
             assertThat(registry.read("c")).map(VersionedValue::value).contains("3");
 
             proxy.heal();
-            Waiting.until(RECOVERY, "answers", () -> answers(() -> behind.read("b")));
+            Eventually.await(RECOVERY, "answers", () -> answers(() -> behind.read("b")));
             assertThat(behind.checkAndSet("b", Optional.empty(), "2", Hold.PERMANENT))
                     .isEqualTo(new CheckAndSet.Lost());
         }
@@ -123,7 +125,7 @@ public abstract class OutageContract {
 
     /// Sooner or later a key can be held again, by a new lease if need be.
     private void recovers() {
-        Waiting.until(
+        Eventually.await(
                 RECOVERY,
                 "a key held again",
                 () -> answers(() -> {
@@ -131,7 +133,7 @@ public abstract class OutageContract {
                     assertThat(outcome).isInstanceOf(CheckAndSet.Won.class);
                 }));
         // a renewal that was under way then may end without an answer
-        Waiting.until(
+        Eventually.await(
                 RECOVERY, "no error any more", () -> !registry.state().facts().containsKey("last_error"));
     }
 
@@ -157,6 +159,6 @@ public abstract class OutageContract {
     }
 
     private static void bounded(Runnable call) {
-        assertThat(Waiting.time(call)).isLessThan(LONGEST_CALL.plusMillis(500));
+        assertThat(Elapsed.of(call::run)).isLessThan(LONGEST_CALL.plusMillis(500));
     }
 }

@@ -34,6 +34,8 @@ import org.rqlite.api.disco.DiscoveryException;
 import org.rqlite.api.disco.RegistryDiscovery;
 import org.rqlite.api.disco.RegistryDiscovery.Hold;
 import org.rqlite.api.disco.VersionedValue;
+import org.rqlite.testkit.Elapsed;
+import org.rqlite.testkit.Eventually;
 import org.rqlite.testkit.Ports;
 
 /// What a key-value provider does on a real server that is well (I8, K5, K6).
@@ -111,7 +113,7 @@ public abstract class RegistryContract {
             }
             try (var _ = TcpProxy.start(new InetSocketAddress("127.0.0.3", port), target)) {
                 Files.writeString(hosts, "127.0.0.3 store.test\n");
-                Waiting.until(
+                Eventually.await(
                         Duration.ofSeconds(30),
                         "found at its new address",
                         () -> holder.set("leader", "two", Hold.LEASED).startsWith("Won"));
@@ -199,7 +201,7 @@ public abstract class RegistryContract {
 
     private Optional<VersionedValue> readInTheEnd() {
         var read = new AtomicReference<Optional<VersionedValue>>();
-        Waiting.until(RACES_MAX, "a read that is answered", () -> {
+        Eventually.await(RACES_MAX, "a read that is answered", () -> {
             try {
                 read.set(registry.read("leader"));
                 return true;
@@ -283,7 +285,7 @@ public abstract class RegistryContract {
     void waitingEndsAtOnceWhenTheKeyDiffersAlready() {
         var version = set(Optional.empty(), "one", Hold.PERMANENT);
 
-        var time = Waiting.time(() -> assertThat(registry.await("leader", Optional.empty(), Duration.ofSeconds(10)))
+        var time = Elapsed.of(() -> assertThat(registry.await("leader", Optional.empty(), Duration.ofSeconds(10)))
                 .contains(new VersionedValue("one", version)));
 
         assertThat(time).isLessThan(WAIT_OF_TEN_SECONDS);
@@ -330,7 +332,7 @@ public abstract class RegistryContract {
     void waitingInVainEndsInTime() {
         var first = Optional.of(new VersionedValue("one", set(Optional.empty(), "one", Hold.PERMANENT)));
 
-        var time = Waiting.time(() -> assertThat(registry.await("leader", first, Duration.ofSeconds(2)))
+        var time = Elapsed.of(() -> assertThat(registry.await("leader", first, Duration.ofSeconds(2)))
                 .isEqualTo(first));
 
         assertThat(time).isBetween(Duration.ofMillis(1500), WAIT_OF_TEN_SECONDS);
@@ -373,7 +375,7 @@ public abstract class RegistryContract {
     }
 
     private static Optional<VersionedValue> inTime(Future<Optional<VersionedValue>> waiting) {
-        Waiting.until(Duration.ofSeconds(5), "told of the change", waiting::isDone);
+        Eventually.await(Duration.ofSeconds(5), "told of the change", waiting::isDone);
         return waiting.resultNow();
     }
 }

@@ -12,6 +12,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.rqlite.testkit.Eventually;
 import org.rqlite.testkit.Ports;
 
 /// How a server is started.
@@ -33,7 +34,7 @@ public record ServerCommand(String name, Function<Place, List<String>> arguments
             if (!runs.getAsBoolean() || System.nanoTime() > end) {
                 throw new AssertionError(name + " did not come up: " + log.get());
             }
-            Waiting.throughout(Duration.ofMillis(50), "", () -> true);
+            Eventually.throughout(Duration.ofMillis(50), "", () -> true);
         }
     }
 

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import org.rqlite.testkit.Eventually;
 
 /// Signals to processes.
 public final class Signals {
@@ -20,7 +21,7 @@ public final class Signals {
     /// @param process that is to stand still
     public static void freeze(ProcessHandle process) {
         send(process, "STOP");
-        Waiting.until(SENT_MAX, "threads of " + process.pid() + " stand still", () -> stands(process));
+        Eventually.await(SENT_MAX, "threads of " + process.pid() + " stand still", () -> stands(process));
     }
 
     /// Lets a frozen process go on.

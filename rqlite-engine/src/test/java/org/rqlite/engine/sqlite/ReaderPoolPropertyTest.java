@@ -15,8 +15,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -33,6 +31,7 @@ import org.rqlite.api.StatementResult;
 import org.rqlite.api.StatementResult.Selected;
 import org.rqlite.api.Value;
 import org.rqlite.engine.sql.ScriptCache;
+import org.rqlite.testkit.Eventually;
 
 /// Many readers of few connections: each read ends, in one of the ways that it may end (I9).
 class ReaderPoolPropertyTest {
@@ -135,7 +134,8 @@ class ReaderPoolPropertyTest {
             });
 
             client.interrupt();
-            eventually(() -> !client.isInterrupted() && client.getState() == Thread.State.WAITING); // it was heard
+            Eventually.await(
+                    () -> !client.isInterrupted() && client.getState() == Thread.State.WAITING); // it was heard
             held.release();
 
             assertThat(second.get(20, TimeUnit.SECONDS)).containsExactly(failed(9, "stopped: the client went away"));
@@ -153,9 +153,10 @@ class ReaderPoolPropertyTest {
                 var held = new Held(pool)) {
             var late = new CompletableFuture<List<StatementResult>>();
             var client = Thread.ofVirtual().start(() -> late.complete(read(pool, "SELECT 1", Duration.ofMillis(1))));
-            eventually(() -> client.getState() == Thread.State.WAITING); // it is in the queue
+            Eventually.await(() -> client.getState() == Thread.State.WAITING); // it is in the queue
             var asked = System.nanoTime();
-            eventually(() -> System.nanoTime() - asked > Duration.ofMillis(2).toNanos());
+            Eventually.await(
+                    () -> System.nanoTime() - asked > Duration.ofMillis(2).toNanos());
             held.release();
 
             assertThat(late.get(20, TimeUnit.SECONDS)).containsExactly(failed(9, "query timeout"));
@@ -166,10 +167,10 @@ class ReaderPoolPropertyTest {
     void readsThatAreYoungEnoughGoOn() throws Exception {
         try (var pool = pool(1, 4)) {
             var read = new AtomicReference<CompletableFuture<List<StatementResult>>>();
-            eventually(
+            Eventually.await(
                     () -> { // it may end before it is seen
                         read.set(CompletableFuture.supplyAsync(() -> read(pool, ENDLESS, Duration.ofSeconds(1))));
-                        eventually(() -> pool.busy() == 1 || read.get().isDone());
+                        Eventually.await(() -> pool.busy() == 1 || read.get().isDone());
                         return pool.busy() == 1;
                     });
 
@@ -241,13 +242,5 @@ class ReaderPoolPropertyTest {
         Request request = TestEngine.read(false, List.of(Statement.of(sql)), limit);
         pool.read(request, sink);
         return sink.results;
-    }
-
-    private static void eventually(BooleanSupplier condition) {
-        var deadline = System.nanoTime() + Duration.ofSeconds(20).toNanos();
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime()).isLessThan(deadline);
-            LockSupport.parkNanos(1_000_000);
-        }
     }
 }

@@ -16,8 +16,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -36,6 +34,7 @@ import org.rqlite.api.StatementResult;
 import org.rqlite.api.StatementResult.Failed;
 import org.rqlite.api.StatementResult.Selected;
 import org.rqlite.api.Value;
+import org.rqlite.testkit.Eventually;
 
 @Timeout(60)
 @Isolated // it looks at the heap
@@ -170,7 +169,7 @@ class ReaderPoolTest {
         var texts = List.of(Statement.of("SELECT 1"), Statement.of(ENDLESS), Statement.of("SELECT 2"));
 
         var results = new ArrayList<StatementResult>();
-        eventually(
+        Eventually.await(
                 () -> { // the time may be over before the first begins
                     results.clear();
                     results.addAll(engine.query(TestEngine.read(false, texts, Duration.ofMillis(50))));
@@ -242,7 +241,7 @@ class ReaderPoolTest {
     void closingEndsRunningReads(@TempDir Path other) throws ExecutionException, InterruptedException {
         var closing = TestEngine.open(other);
         var query = CompletableFuture.supplyAsync(() -> closing.query(ENDLESS));
-        eventually(() -> closing.busyReaders() == 1);
+        Eventually.await(() -> closing.busyReaders() == 1);
 
         closing.close();
 
@@ -263,7 +262,7 @@ class ReaderPoolTest {
         engine.execute("INSERT INTO t VALUES(4, 'd')");
 
         var answers = new ArrayList<Checkpoint>();
-        eventually(() -> {
+        Eventually.await(() -> {
             answers.add(engine.engine.checkpoint());
             return answers.getLast() instanceof Checkpoint.Done;
         });
@@ -272,14 +271,6 @@ class ReaderPoolTest {
         query.get(20, TimeUnit.SECONDS);
         assertThat(failures).containsExactly(failed(9, "stopped: a snapshot was waiting for this query"));
         assertThat(engine.engine.walBytes()).isZero();
-    }
-
-    private static void eventually(BooleanSupplier condition) {
-        var deadline = System.nanoTime() + Duration.ofSeconds(20).toNanos();
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime()).isLessThan(deadline);
-            LockSupport.parkNanos(1_000_000);
-        }
     }
 
     private static long usedMemory() {

@@ -14,9 +14,9 @@ import org.rqlite.api.CommitUnknownException;
 import org.rqlite.api.Database;
 import org.rqlite.api.ResultSink;
 import org.rqlite.api.Served;
-import org.rqlite.http.Eventually;
 import org.rqlite.http.RawClient;
 import org.rqlite.http.TestNode;
+import org.rqlite.testkit.Eventually;
 
 /// A client that hangs up while its read runs (H8).
 class ClientWatchTest {
@@ -63,10 +63,10 @@ class ClientWatchTest {
     @Test
     void aLongReadIsAnsweredAndItsConnectionEnds() {
         node.database.set((_, sink) -> {
-            Eventually.pass(Duration.ofSeconds(2)); // the watch begins meanwhile, unless the machine is busy
+            Eventually.pause(Duration.ofSeconds(2)); // the watch begins meanwhile, unless the machine is busy
             return answered(sink);
         });
-        Eventually.holds("a long read was watched", () -> {
+        Eventually.await("a long read was watched", () -> {
             try (var client = new RawClient(node.address())) {
                 client.send(RawClient.post("/db/query", "[\"SELECT\"]"));
                 var answer = client.answer();

@@ -12,9 +12,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rqlite.api.Served;
 import org.rqlite.http.Deadline;
-import org.rqlite.http.Eventually;
 import org.rqlite.http.RawClient;
 import org.rqlite.http.TestNode;
+import org.rqlite.testkit.Elapsed;
+import org.rqlite.testkit.Eventually;
 
 /// Each row of the table of slow clients (design of the HTTP layer, 1.4), silent ones included.
 @Execution(ExecutionMode.CONCURRENT)
@@ -62,7 +63,7 @@ class GuardTest {
             var body = "[\"INSERT\"  ]";
             client.send("POST /db/execute HTTP/1.1\r\nHost: x\r\nContent-Length: " + body.length() + "\r\n\r\n");
             for (var i = 0; i < body.length(); i++) {
-                Eventually.pass(PATIENCE.dividedBy(10));
+                Eventually.pause(PATIENCE.dividedBy(10));
                 client.send(body.substring(i, i + 1));
             }
 
@@ -93,7 +94,7 @@ class GuardTest {
         try (var node = Deadline.IDLE.of(PATIENCE);
                 var client = new RawClient(node.address())) {
             for (var i = 0; i < 12; i++) {
-                Eventually.pass(PATIENCE.dividedBy(10));
+                Eventually.pause(PATIENCE.dividedBy(10));
                 client.send(RawClient.get("/readyz"));
                 assertThat(client.answer().status()).isEqualTo(200);
             }
@@ -105,7 +106,7 @@ class GuardTest {
         try (var node = Deadline.HEAD.spared(HURRY);
                 var client = new RawClient(node.address())) {
             node.database.set((_, sink) -> {
-                Eventually.pass(HURRY.multipliedBy(2));
+                Eventually.pause(HURRY.multipliedBy(2));
                 sink.executed(1, 1, 0);
                 return Served.LOCALLY;
             });
@@ -132,7 +133,7 @@ class GuardTest {
 
     /// How long the server bears a client that sends something and then nothing.
     private static Duration closing(TestNode node, String request) throws IOException {
-        return Deadline.duration(() -> {
+        return Elapsed.of(() -> {
             try (var client = new RawClient(node.address())) {
                 client.send(request);
                 client.awaitClose();
@@ -149,7 +150,7 @@ class GuardTest {
             } catch (IOException _) {
                 return true;
             }
-            Eventually.pass(STEP);
+            Eventually.pause(STEP);
         }
         return false;
     }

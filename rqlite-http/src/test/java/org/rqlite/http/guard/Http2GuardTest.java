@@ -19,10 +19,11 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.rqlite.api.Column;
 import org.rqlite.api.Served;
 import org.rqlite.http.Deadline;
-import org.rqlite.http.Eventually;
 import org.rqlite.http.RawHttp2;
 import org.rqlite.http.TestNode;
 import org.rqlite.http.result.Cells;
+import org.rqlite.testkit.Elapsed;
+import org.rqlite.testkit.Eventually;
 
 /// What `GuardTest` claims of HTTP/1.1, of HTTP/2.
 @Execution(ExecutionMode.CONCURRENT)
@@ -66,7 +67,7 @@ class Http2GuardTest {
             var stream = client.begin("POST", "/db/execute", 0, Map.of());
             var body = "[\"INSERT\"  ]";
             for (var i = 0; i < body.length(); i++) {
-                Eventually.pass(PATIENCE.dividedBy(10));
+                Eventually.pause(PATIENCE.dividedBy(10));
                 client.data(stream, json(body.substring(i, i + 1)), false);
             }
             client.data(stream, NOTHING, true);
@@ -83,7 +84,7 @@ class Http2GuardTest {
             var end = System.nanoTime() + Deadline.STRUCK_MAX.toNanos();
             assertThatThrownBy(() -> {
                         while (System.nanoTime() - end < 0) {
-                            Eventually.pass(STEP);
+                            Eventually.pause(STEP);
                             client.data(stream, json("x"), false);
                         }
                     })
@@ -143,7 +144,7 @@ class Http2GuardTest {
     void doesNotHurryTheServerOnceTheBodyIsThere() throws IOException {
         try (var node = Deadline.HEAD.spared(HURRY)) {
             node.database.set((_, sink) -> {
-                Eventually.pass(HURRY.multipliedBy(2));
+                Eventually.pause(HURRY.multipliedBy(2));
                 sink.executed(1, 1, 0);
                 return Served.LOCALLY;
             });
@@ -209,7 +210,7 @@ class Http2GuardTest {
                 begun.countDown();
                 try {
                     gone.await();
-                    Eventually.pass(STEP);
+                    Eventually.pause(STEP);
                 } catch (InterruptedException e) {
                     throw new IllegalStateException(e);
                 }
@@ -259,7 +260,7 @@ class Http2GuardTest {
                 var used = new RawHttp2(node.address())) {
             used.answer(used.request("GET", "/readyz", NOTHING));
 
-            assertThat(Deadline.duration(node::close)).isLessThan(Deadline.STRUCK_MAX);
+            assertThat(Elapsed.of(node::close)).isLessThan(Deadline.STRUCK_MAX);
             idle.awaitClose();
             used.awaitClose();
         }
@@ -271,7 +272,7 @@ class Http2GuardTest {
 
     /// How long the server bears a client that asks something and then nothing.
     private static Duration closing(TestNode node, Ask ask) throws IOException {
-        return Deadline.duration(() -> {
+        return Elapsed.of(() -> {
             try (var client = new RawHttp2(node.address())) {
                 ask.of(client);
                 client.awaitClose();

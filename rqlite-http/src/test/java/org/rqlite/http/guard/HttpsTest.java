@@ -25,7 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.rqlite.api.Served;
-import org.rqlite.http.Eventually;
 import org.rqlite.http.HttpConfig;
 import org.rqlite.http.RawClient;
 import org.rqlite.http.TestNode;
@@ -34,6 +33,7 @@ import org.rqlite.security.Authorizer;
 import org.rqlite.security.Tls;
 import org.rqlite.security.TlsConfig;
 import org.rqlite.testkit.Authority;
+import org.rqlite.testkit.Eventually;
 
 class HttpsTest {
     private static final TlsConfig.Verify TRUSTED = new TlsConfig.Verify(true, "");
@@ -91,7 +91,7 @@ class HttpsTest {
                         .isInstanceOf(IOException.class);
             }
 
-            Eventually.holds("all are counted", () -> tls.refusals() == strangers.size());
+            Eventually.await("all are counted", () -> tls.refusals() == strangers.size());
             assertThat(node.requests).isEmpty();
         }
     }

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.rqlite.api.Halt;
-import org.rqlite.http.Eventually;
+import org.rqlite.testkit.Eventually;
 
 class ListenerWatchTest {
     private static final Duration PERIOD = Duration.ofMillis(20);
@@ -26,7 +26,7 @@ class ListenerWatchTest {
         try (var _ = ListenerWatch.start((InetSocketAddress) listener.getLocalSocketAddress(), PERIOD, halt)) {
             listener.close();
 
-            Eventually.holds("halted", () -> !halts.isEmpty());
+            Eventually.await("halted", () -> !halts.isEmpty());
 
             assertThat(halts).containsExactly(Halt.Reason.DEFECT);
         }

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.rqlite.api.LeaderNotFoundException;
 import org.rqlite.api.OverloadedException;
-import org.rqlite.http.Eventually;
+import org.rqlite.testkit.Eventually;
 
 /// What becomes of queued writes when the node stops.
 class QueueCloseTest {
@@ -54,7 +54,7 @@ class QueueCloseTest {
                 Stream.generate(LeaderNotFoundException::new).limit(1000).toArray(RuntimeException[]::new));
         var writes = new ArrayList<QueuedWrite>();
         writes.add(queues.put("A"));
-        Eventually.holds("A is tried", () -> queues.database.arrived.get() > 0);
+        Eventually.await("A is tried", () -> queues.database.arrived.get() > 0);
         for (var i = 0; i < 10; i++) writes.add(queues.put("W" + i));
 
         queues.close();
@@ -62,7 +62,7 @@ class QueueCloseTest {
         for (var write : writes) assertThat(Queues.outcome(write)).isEqualTo(WriteQueue.STOPPED);
         assertThat(queues.database.written).isEmpty();
         assertThat(queues.queue.counts().failed()).isEqualTo(11);
-        Eventually.holds("all released", () -> queues.released.get() == 11);
+        Eventually.await("all released", () -> queues.released.get() == 11);
     }
 
     @Test
@@ -70,7 +70,7 @@ class QueueCloseTest {
         var queues = new Queues(Queues.grace(Duration.ofMillis(100)));
         queues.database.shut();
         var under = queues.put("A");
-        Eventually.holds("A is under way", () -> queues.database.arrived.get() == 1);
+        Eventually.await("A is under way", () -> queues.database.arrived.get() == 1);
         var behind = queues.put("B");
 
         queues.close();
@@ -84,7 +84,7 @@ class QueueCloseTest {
         var queues = new Queues(Queues.capacity(1, 1 << 20));
         queues.database.shut();
         queues.put("A");
-        Eventually.holds("A is under way", () -> queues.database.arrived.get() == 1);
+        Eventually.await("A is under way", () -> queues.database.arrived.get() == 1);
         queues.put("B");
         try (var client = Executors.newSingleThreadExecutor();
                 var closer = Executors.newSingleThreadExecutor()) {

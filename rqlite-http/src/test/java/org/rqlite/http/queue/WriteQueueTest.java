@@ -12,7 +12,7 @@ import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.rqlite.api.OverloadedException;
-import org.rqlite.http.Eventually;
+import org.rqlite.testkit.Eventually;
 
 /// How writes wait and how batches are cut.
 class WriteQueueTest {
@@ -58,7 +58,7 @@ class WriteQueueTest {
                         .containsExactlyElementsOf(
                                 IntStream.range(0, 200).mapToObj(i -> name + i).toList());
             }
-            Eventually.holds("all released", () -> queues.released.get() == 16 * 200);
+            Eventually.await("all released", () -> queues.released.get() == 16 * 200);
         }
     }
 
@@ -81,7 +81,7 @@ class WriteQueueTest {
         try (var queues = new Queues(Queues.batches(3, LONG))) {
             queues.database.shut();
             putAll(queues, 3);
-            Eventually.holds("a batch is under way", () -> queues.database.arrived.get() == 1);
+            Eventually.await("a batch is under way", () -> queues.database.arrived.get() == 1);
             var rest = putAll(queues, 12 + 3);
             queues.database.open();
 
@@ -95,7 +95,7 @@ class WriteQueueTest {
         try (var queues = new Queues(Queues.transactions(3))) {
             queues.database.shut();
             putAll(queues, 3);
-            Eventually.holds("a batch is under way", () -> queues.database.arrived.get() == 1);
+            Eventually.await("a batch is under way", () -> queues.database.arrived.get() == 1);
             var rest = putAll(queues, 9);
             queues.database.open();
 
@@ -115,7 +115,7 @@ class WriteQueueTest {
         try (var queues = new Queues(Queues.batches(100, Duration.ofMillis(200)))) {
             queues.database.shut();
             queues.put("X");
-            Eventually.holds("X is under way", () -> queues.database.arrived.get() == 1);
+            Eventually.await("X is under way", () -> queues.database.arrived.get() == 1);
             var start = System.nanoTime();
             queues.put("A");
             var second = queues.put("B");
@@ -132,7 +132,7 @@ class WriteQueueTest {
     void withoutATimeOnlyItsSizeCounts() throws Exception {
         try (var queues = new Queues(Queues.batches(2, Duration.ZERO))) {
             var first = queues.put("A");
-            Eventually.pass(Duration.ofMillis(100));
+            Eventually.pause(Duration.ofMillis(100));
             assertThat(Queues.now(first)).isEmpty();
 
             queues.put("B");
@@ -188,7 +188,7 @@ class WriteQueueTest {
         try (var queues = new Queues(Queues.capacity(2, 1 << 20))) {
             queues.database.shut();
             queues.put("A"); // under way
-            Eventually.holds("A is under way", () -> queues.database.arrived.get() == 1);
+            Eventually.await("A is under way", () -> queues.database.arrived.get() == 1);
             queues.put("B");
             queues.put("C");
 
@@ -211,7 +211,7 @@ class WriteQueueTest {
         try (var queues = new Queues(Queues.capacity(100, 10_000))) {
             queues.database.shut();
             var under = queues.put("A".repeat(4000)); // 8 KB by estimate
-            Eventually.holds("A is under way", () -> queues.database.arrived.get() == 1);
+            Eventually.await("A is under way", () -> queues.database.arrived.get() == 1);
 
             assertThatExceptionOfType(OverloadedException.class)
                     .isThrownBy(() -> queues.put(Duration.ofMillis(50), "B".repeat(1000)));
@@ -219,7 +219,7 @@ class WriteQueueTest {
             queues.database.open();
             assertThat(Queues.outcome(under)).isEqualTo(APPLIED);
             assertThat(Queues.outcome(queues.put("C".repeat(50_000)))).isEqualTo(APPLIED); // alone, it may be larger
-            Eventually.holds("released", () -> queues.released.get() == 2);
+            Eventually.await("released", () -> queues.released.get() == 2);
         }
     }
 
@@ -232,7 +232,7 @@ class WriteQueueTest {
 
             queues.put("C");
 
-            Eventually.holds("A and B are written", () -> queues.database.written.equals(List.of("A", "B")));
+            Eventually.await("A and B are written", () -> queues.database.written.equals(List.of("A", "B")));
         }
     }
 }

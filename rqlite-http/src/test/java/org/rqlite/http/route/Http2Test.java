@@ -20,11 +20,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rqlite.api.Column;
 import org.rqlite.api.Served;
-import org.rqlite.http.Eventually;
 import org.rqlite.http.RawClient;
 import org.rqlite.http.RawHttp2;
 import org.rqlite.http.TestNode;
 import org.rqlite.http.result.Cells;
+import org.rqlite.testkit.Eventually;
 
 /// The same over HTTP/2 as over HTTP/1.1, for a client that knows beforehand that it is there.
 class Http2Test {
@@ -144,7 +144,7 @@ class Http2Test {
     @ValueSource(booleans = {true, false})
     void refusesABodyThatIsTooLargeAndServesOn(boolean told) {
         // who takes more than a second for the rest of a body that is refused is cut off: then it is tried again
-        Eventually.holds("refused, and the connection serves on", () -> {
+        Eventually.await("refused, and the connection serves on", () -> {
             try {
                 refuseABodyAndServeOn(told);
                 return true;
@@ -228,7 +228,7 @@ class Http2Test {
             var preface = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n";
             for (var at = 0; at < preface.length(); at += 4) {
                 client.send(preface.substring(at, at + 4));
-                Eventually.pass(Duration.ofMillis(20));
+                Eventually.pause(Duration.ofMillis(20));
             }
 
             // its settings: a frame of kind 4

@@ -12,9 +12,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.rqlite.http.Eventually;
 import org.rqlite.http.RawClient;
 import org.rqlite.http.TestNode;
+import org.rqlite.testkit.Eventually;
 
 class MetricsEndpointTest {
     private TestNode node;
@@ -55,7 +55,7 @@ class MetricsEndpointTest {
 
         // each look is an answer, too, counted after it: those of the looks before and of the POST are as many as the
         // looks
-        Eventually.holds("all answers counted but that of the look itself", () -> {
+        Eventually.await("all answers counted but that of the look itself", () -> {
             var metrics = metrics();
             var looks = count(metrics, "rqlite_http_requests_total{endpoint=\"metrics\"}");
             return count(metrics, "rqlite_http_answers_total{status=\"2xx\"}") == looks
@@ -145,7 +145,7 @@ class MetricsEndpointTest {
 
     // an answer is counted when it is out
     private void awaitMetrics(String... lines) {
-        Eventually.holds(String.join(", ", lines), () -> metrics().containsAll(List.of(lines)));
+        Eventually.await(String.join(", ", lines), () -> metrics().containsAll(List.of(lines)));
     }
 
     private static long count(List<String> metrics, String name) {

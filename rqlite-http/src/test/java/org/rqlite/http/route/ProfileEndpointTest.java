@@ -9,9 +9,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.rqlite.http.Eventually;
 import org.rqlite.http.RawClient;
 import org.rqlite.http.TestNode;
+import org.rqlite.testkit.Eventually;
 
 class ProfileEndpointTest {
     private TestNode node;
@@ -44,7 +44,7 @@ class ProfileEndpointTest {
         try (var first = new RawClient(node.address());
                 var second = new RawClient(node.address())) {
             first.send(RawClient.get("/debug/pprof/profile?seconds=8"));
-            Eventually.holds("it has begun", this::isBusy);
+            Eventually.await("it has begun", this::isBusy);
             second.send(RawClient.get("/debug/pprof/profile?seconds=8"));
 
             assertThat(second.answer().status()).isEqualTo(503); // after a second in line
@@ -53,7 +53,7 @@ class ProfileEndpointTest {
             assertThat(recorded.headers()).containsEntry("content-type", "application/octet-stream");
             assertThat(recorded.body()).startsWith("FLR\0");
         }
-        Eventually.holds("it is over", () -> !isBusy());
+        Eventually.await("it is over", () -> !isBusy());
     }
 
     @Test

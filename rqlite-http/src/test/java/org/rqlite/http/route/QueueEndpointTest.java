@@ -21,10 +21,10 @@ import org.rqlite.api.RefusedException;
 import org.rqlite.api.Served;
 import org.rqlite.api.Statement;
 import org.rqlite.api.Value;
-import org.rqlite.http.Eventually;
 import org.rqlite.http.HttpConfig;
 import org.rqlite.http.RawClient;
 import org.rqlite.http.TestNode;
+import org.rqlite.testkit.Eventually;
 
 class QueueEndpointTest {
     private static final long FIRST = 1_700_000_000_000_000_005L;
@@ -137,7 +137,7 @@ class QueueEndpointTest {
         assertThat(late.headers()).containsEntry("content-type", "text/plain; charset=utf-8");
         assertThat(late.body()).isEqualTo("queue wait timeout\n");
         held.countDown();
-        Eventually.holds("it is written", () -> written.get() == 1);
+        Eventually.await("it is written", () -> written.get() == 1);
     }
 
     @Test
@@ -154,7 +154,7 @@ class QueueEndpointTest {
             return Served.LOCALLY;
         });
         post("/db/execute?queue", "[\"A\"]");
-        Eventually.holds("A is under way", () -> node.requests.size() == 1);
+        Eventually.await("A is under way", () -> node.requests.size() == 1);
         post("/db/execute?queue", "[\"B\"]");
 
         var refused = post("/db/execute?queue&timeout=50ms", "[\"C\"]");

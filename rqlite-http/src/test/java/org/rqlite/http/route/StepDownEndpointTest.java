@@ -23,9 +23,9 @@ import org.rqlite.api.LeaderNotFoundException;
 import org.rqlite.api.NotOpenException;
 import org.rqlite.api.Peer;
 import org.rqlite.api.RefusedException;
-import org.rqlite.http.Eventually;
 import org.rqlite.http.RawClient;
 import org.rqlite.http.TestNode;
+import org.rqlite.testkit.Eventually;
 
 class StepDownEndpointTest {
     private static final Peer OTHER = new Peer("2", "http://leader.example:5001", "leader.example:5002", true);
@@ -62,11 +62,11 @@ class StepDownEndpointTest {
         node.departure.set(_ -> await(held));
 
         assertThat(post("/leader", "").status()).isEqualTo(200);
-        Eventually.holds("it has begun", () -> node.stepDowns.size() == 1);
+        Eventually.await("it has begun", () -> node.stepDowns.size() == 1);
         assertThat(post("/leader", "").status()).isEqualTo(200); // one is under way
         held.countDown();
 
-        Eventually.holds("the next begins once it is over", () -> begins());
+        Eventually.await("the next begins once it is over", () -> begins());
         assertThat(node.stepDowns).containsOnly(Optional.empty());
     }
 
@@ -94,8 +94,8 @@ class StepDownEndpointTest {
         });
 
         assertThat(post("/leader", "").status()).isEqualTo(200);
-        Eventually.holds("it was tried", () -> node.stepDowns.size() == 1);
-        Eventually.holds("another is tried", () -> begins());
+        Eventually.await("it was tried", () -> node.stepDowns.size() == 1);
+        Eventually.await("another is tried", () -> begins());
     }
 
     @Test

@@ -25,10 +25,10 @@ import org.rqlite.api.ResultSink;
 import org.rqlite.api.Served;
 import org.rqlite.api.SinkClosedException;
 import org.rqlite.http.Deadline;
-import org.rqlite.http.Eventually;
 import org.rqlite.http.RawClient;
 import org.rqlite.http.TestNode;
 import org.rqlite.http.result.Cells;
+import org.rqlite.testkit.Eventually;
 
 class StreamingTest {
     private static final List<Column> COLUMNS = List.of(new Column("i", "integer"), new Column("t", "text"));
@@ -99,7 +99,7 @@ class StreamingTest {
         try (var node = Deadline.WRITE.of(PATIENCE)) {
             node.database.set((_, sink) -> {
                 rows(sink, 5000);
-                Eventually.pass(PATIENCE.multipliedBy(2)); // nobody waits for the client meanwhile
+                Eventually.pause(PATIENCE.multipliedBy(2)); // nobody waits for the client meanwhile
                 rows(sink, 10);
                 return Served.LOCALLY;
             });
@@ -216,7 +216,7 @@ class StreamingTest {
             // what the kernel buffers, a megabyte held and a few pieces
             assertThat(before * 1000).isLessThan(16_000_000);
             client.input().readNBytes(8_000_000);
-            Eventually.holds("more is made", () -> rows.get() > before);
+            Eventually.await("more is made", () -> rows.get() > before);
         }
         assertThat(ended.get(20, TimeUnit.SECONDS)).isNotEmpty();
     }
@@ -226,7 +226,7 @@ class StreamingTest {
         var last = -1L;
         for (var now = rows.get(); now != last || now == 0; now = rows.get()) {
             last = now;
-            Eventually.pass(Duration.ofMillis(200));
+            Eventually.pause(Duration.ofMillis(200));
         }
         return last;
     }

@@ -10,6 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rqlite.it.doctor.Doctor;
+import org.rqlite.testkit.Eventually;
 
 /// One node that backs up into a directory.
 class AutoBackupIT {
@@ -25,27 +26,27 @@ class AutoBackupIT {
                 1, "-auto-backup", Rqlited.settings(home, "'interval': '100ms', " + Rqlited.inFile(backup)))) {
             cluster.awaitReady();
             var node = cluster.node(1);
-            cluster.eventually(
+            Eventually.passes(
                     () -> assertThat(Rqlited.backups(node, "unchanged")).isPositive());
             assertThat(backup).hasContent("of a cluster that has lost its disks");
 
             node.execute("CREATE TABLE t AS SELECT 1 AS x");
-            cluster.eventually(
+            Eventually.passes(
                     () -> assertThat(Rqlited.backups(node, "uploaded")).isEqualTo(1));
             node.execute("DELETE FROM t WHERE x = 2");
-            cluster.eventually(
+            Eventually.passes(
                     () -> assertThat(Rqlited.backups(node, "same_sum")).isPositive());
             assertThat(Rqlited.backups(node, "uploaded")).isEqualTo(1);
 
             Files.delete(backup);
-            cluster.eventually(
+            Eventually.passes(
                     () -> assertThat(Rqlited.backups(node, "uploaded")).isEqualTo(2));
             var sum = Rqlited.status(node, "auto_backups", "last_upload_sum");
             assertThat(node.terminate()).isZero();
             assertThat(home.resolve("db.gz.sha256")).hasContent(sum + "  db.gz");
 
             cluster.restart(node);
-            cluster.eventually(
+            Eventually.passes(
                     () -> assertThat(Rqlited.backups(node, "same_sum")).isPositive());
             assertThat(Rqlited.backups(node, "uploaded")).isZero();
         }
@@ -60,14 +61,14 @@ class AutoBackupIT {
             cluster.awaitReady();
             var node = cluster.node(1);
             node.execute("CREATE TABLE t(x)");
-            cluster.eventually(() -> assertThat(node.log()).contains("[uploader] ", "failed to upload to " + folder));
+            Eventually.passes(() -> assertThat(node.log()).contains("[uploader] ", "failed to upload to " + folder));
             assertThat(Rqlited.status(node, "auto_backups", "last_error")).isEqualTo(folder + " is no directory");
             assertThat(Rqlited.metric(node, AGE)).isInfinite();
 
             Files.delete(folder);
 
             for (var count : List.of(1.0, 2.0, 3.0)) {
-                cluster.eventually(
+                Eventually.passes(
                         () -> assertThat(Rqlited.backups(node, "uploaded")).isEqualTo(count));
                 node.execute("INSERT INTO t VALUES(1)");
             }

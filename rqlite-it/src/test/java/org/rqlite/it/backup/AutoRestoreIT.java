@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rqlite.it.LoadFile;
 import org.rqlite.it.cluster.ReadLevel;
+import org.rqlite.testkit.Eventually;
 
 /// Restores that fail, and `rqlited backup verify`, which would have said so before.
 class AutoRestoreIT {
@@ -61,7 +62,7 @@ class AutoRestoreIT {
             try (var cluster =
                     Rqlited.launch(1, "-auto-restore", Rqlited.settings(home, "'timeout': '1h', " + place))) {
                 var node = cluster.node(1);
-                cluster.eventually(() -> assertThat(Rqlited.status(node, "auto_restore", "state"))
+                Eventually.passes(() -> assertThat(Rqlited.status(node, "auto_restore", "state"))
                         .isEqualTo("downloading"));
                 assertThat(node.terminate()).isEqualTo(1);
                 assertThat(node.log()).contains("auto-restore canceled");

@@ -16,6 +16,7 @@ import org.rqlite.it.cluster.Answer;
 import org.rqlite.it.cluster.ClusterNode;
 import org.rqlite.it.cluster.ReadLevel;
 import org.rqlite.it.cluster.TestCluster;
+import org.rqlite.testkit.Eventually;
 
 /// Clusters of three and a real MinIO, with leaders that die at the worst moment.
 class BackupFailoverIT {
@@ -44,7 +45,7 @@ class BackupFailoverIT {
                         Rqlited.settings(home, "'interval': '300ms', " + Rqlited.inBucket(dam.endpoint(), "killed")))) {
             cluster.awaitReady();
             write(cluster, "CREATE TABLE IF NOT EXISTS first AS SELECT 1");
-            cluster.eventually(() -> assertThat(logs(cluster)).contains("completed auto upload"));
+            Eventually.passes(() -> assertThat(logs(cluster)).contains("completed auto upload"));
             dam.holdAfter(9 << 20); // one part is stored, the second is on its way
             write(cluster, "CREATE TABLE IF NOT EXISTS second AS SELECT randomblob(12000000)");
             dam.awaitHolding();
@@ -58,14 +59,13 @@ class BackupFailoverIT {
 
             dam.open();
 
-            cluster.eventually(
-                    () -> assertThat(logs(cluster)).containsPattern("completed auto upload of \\d{8} bytes"));
+            Eventually.passes(() -> assertThat(logs(cluster)).containsPattern("completed auto upload of \\d{8} bytes"));
             assertThat(Rqlited.verify("-config", direct).said())
                     .contains("sha256       ok", "quick_check  ok", "1  first", "1  second");
-            cluster.eventually(
+            Eventually.passes(
                     () -> assertThat(minio.unfinishedUploads("killed")).isZero());
             assertThat(logs(cluster) + Rqlited.get(cluster.leader(), "/status")).doesNotContain(Minio.SECRET);
-            cluster.eventually(() -> assertOnlyTheLeaderLooks(cluster));
+            Eventually.passes(() -> assertOnlyTheLeaderLooks(cluster));
         }
     }
 
@@ -76,7 +76,7 @@ class BackupFailoverIT {
                 .orElseThrow();
         var before = Rqlited.backups(follower, "unchanged");
         var turns = Rqlited.backups(cluster.leader(), "unchanged");
-        cluster.eventually(
+        Eventually.passes(
                 () -> assertThat(Rqlited.backups(cluster.leader(), "unchanged")).isGreaterThan(turns + 2));
         assertThat(Rqlited.backups(follower, "unchanged")).isEqualTo(before);
     }
@@ -105,7 +105,7 @@ class BackupFailoverIT {
                 cluster.nodes().stream().filter(ClusterNode::alive).forEach(node -> assertRows(node, "300"));
                 write(cluster, "DELETE FROM t WHERE i > 7");
                 cluster.restart(first);
-                cluster.eventually(() -> assertRows(first, "7"));
+                Eventually.passes(() -> assertRows(first, "7"));
                 assertThat(Rqlited.status(first, "auto_restore", "state")).isEqualTo("skipped");
 
                 // the leader last, when it has no majority any more
@@ -114,7 +114,7 @@ class BackupFailoverIT {
                         .filter(ClusterNode::alive)
                         .findAny()
                         .orElseThrow();
-                cluster.eventually(() -> assertThat(last.ready()).isFalse());
+                Eventually.passes(() -> assertThat(last.ready()).isFalse());
                 assertThat(last.terminate()).isZero();
                 assertThat(Rqlited.verify("-config", file).said())
                         .contains("sha256       ok", " 7  t")
@@ -128,7 +128,7 @@ class BackupFailoverIT {
     }
 
     private static void write(TestCluster cluster, String sql) {
-        cluster.eventually(() -> cluster.leader().execute(sql));
+        Eventually.passes(() -> cluster.leader().execute(sql));
     }
 
     private static String logs(TestCluster cluster) {

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
-import org.rqlite.it.Eventually;
+import org.rqlite.testkit.Eventually;
 
 /// A proxy that lets a number of bytes through, in both directions together, and holds all that comes then.
 final class Dam implements AutoCloseable {

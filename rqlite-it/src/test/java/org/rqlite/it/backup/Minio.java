@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 import org.rqlite.disco.testkit.RealServers;
-import org.rqlite.it.Eventually;
+import org.rqlite.testkit.Eventually;
 import org.rqlite.testkit.Ports;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;

@@ -14,7 +14,7 @@ import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.rqlite.it.Eventually;
+import org.rqlite.testkit.Eventually;
 
 /// Backups of a cluster, as a client gets them.
 @Tag("heavy") // clients that stand still, for half a minute
@@ -94,11 +94,11 @@ class BackupIT {
         try (var cluster = TestCluster.start(3)) {
             cluster.leader().execute("CREATE TABLE foo (id INTEGER)");
             var last = cluster.followers().getFirst();
-            cluster.eventually(() -> assertThat(last.query("SELECT count(*) FROM sqlite_schema", ReadLevel.NONE))
+            Eventually.passes(() -> assertThat(last.query("SELECT count(*) FROM sqlite_schema", ReadLevel.NONE))
                     .isEqualTo(List.of(List.of("1"))));
             for (var node : cluster.nodes()) if (node != last) cluster.crash(node);
 
-            cluster.eventually(() -> {
+            Eventually.passes(() -> {
                 var answer = new BackupClient(last).get("");
                 assertThat(answer.statusCode() + " " + new String(answer.body(), StandardCharsets.UTF_8))
                         .isEqualTo("503 leader not found\n");
@@ -133,7 +133,7 @@ class BackupIT {
             awaitSnapshot(leader);
 
             for (var node : List.of(leader, follower))
-                cluster.eventually(() -> assertThat(left(node)).isEmpty());
+                Eventually.passes(() -> assertThat(left(node)).isEmpty());
         }
     }
 

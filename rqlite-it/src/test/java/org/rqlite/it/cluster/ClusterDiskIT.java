@@ -9,8 +9,8 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.rqlite.it.Eventually;
 import org.rqlite.it.Strace;
+import org.rqlite.testkit.Eventually;
 
 /// What a cluster's disks do to it.
 class ClusterDiskIT {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.rqlite.it.Eventually;
+import org.rqlite.testkit.Eventually;
 
 /// A cluster whose network breaks, behind proxies and in namespaces of the kernel. All tests of a kind share one.
 class ClusterNetworkIT {
@@ -56,12 +56,12 @@ class ClusterNetworkIT {
 
             cluster.isolate(old);
             var successor = cluster.awaitLeaderOtherThan(old);
-            cluster.eventually(() -> successor.execute("INSERT INTO parted VALUES (1)"));
+            Eventually.passes(() -> successor.execute("INSERT INTO parted VALUES (1)"));
             cluster.heal();
 
-            cluster.eventually(() -> assertThat(old.query("SELECT a FROM parted", ReadLevel.NONE))
+            Eventually.passes(() -> assertThat(old.query("SELECT a FROM parted", ReadLevel.NONE))
                     .isEqualTo(List.of(List.of("1"))));
-            cluster.eventually(() -> assertThat(old.role()).isEqualTo("Follower"));
+            Eventually.passes(() -> assertThat(old.role()).isEqualTo("Follower"));
         }
 
         @Test
@@ -73,7 +73,7 @@ class ClusterNetworkIT {
             var answer = old.client().write("INSERT INTO alone VALUES (1)");
 
             assertThat(answer.isGood()).as("%s", answer).isFalse();
-            cluster.eventually(() -> assertThat(old.role()).isNotEqualTo("Leader"));
+            Eventually.passes(() -> assertThat(old.role()).isNotEqualTo("Leader"));
             var read = old.client().read(ReadLevel.LINEARIZABLE, "SELECT a FROM alone");
             assertThat(read.isGood()).as("%s", read).isFalse();
             cluster.heal();
@@ -89,7 +89,7 @@ class ClusterNetworkIT {
 
             cluster.cut(deaf, leader); // its answers are lost
             for (var n = 0; n < 20; n++) {
-                cluster.eventually(() -> cluster.leader().execute("INSERT INTO heard VALUES (1)"));
+                Eventually.passes(() -> cluster.leader().execute("INSERT INTO heard VALUES (1)"));
                 Eventually.pause(Duration.ofMillis(100));
             }
             cluster.heal();

@@ -16,9 +16,9 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.rqlite.disco.testkit.Signals;
-import org.rqlite.it.Eventually;
 import org.rqlite.it.TestNode;
 import org.rqlite.it.fault.Place;
+import org.rqlite.testkit.Eventually;
 
 /// One node of a test cluster: a process of the image.
 public final class ClusterNode {

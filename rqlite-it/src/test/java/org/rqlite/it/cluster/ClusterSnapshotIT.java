@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.rqlite.it.Eventually;
+import org.rqlite.testkit.Eventually;
 
 /// Snapshots of a cluster's nodes, and nodes that need one.
 @Tag("heavy") // many nodes, for minutes
@@ -57,7 +57,7 @@ class ClusterSnapshotIT {
             inserts.slowDownTo(500);
             var started = System.nanoTime();
             cluster.restart(behind);
-            cluster.eventually(() -> {
+            Eventually.passes(() -> {
                 var lead = cluster.leader().status().applied() - behind.status().applied();
                 assertThat(lead).isLessThan(1000);
             });
@@ -82,7 +82,7 @@ class ClusterSnapshotIT {
                 cluster.wipe(node);
                 cluster.restart(node);
                 inserts.awaitMore(20);
-                cluster.eventually(
+                Eventually.passes(
                         () -> assertThat(cluster.leader().status().members()).isEqualTo(3));
             }
 

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.rqlite.testkit.Eventually;
 
 /// Disks that have little room left: what would fill one is refused before all nodes have to do it.
 class DiskRoomIT {
@@ -25,7 +26,7 @@ class DiskRoomIT {
             var tight = cluster.followers().getFirst();
             leave(tight, 70);
 
-            cluster.eventually(() -> {
+            Eventually.passes(() -> {
                 var refused = execute(cluster.followers().getLast(), "VACUUM");
                 assertThat(refused.statusCode()).isEqualTo(413);
                 assertThat(refused.body())
@@ -39,7 +40,7 @@ class DiskRoomIT {
             leader.execute("INSERT INTO small VALUES (1)");
 
             cluster.freeDisk(tight);
-            cluster.eventually(
+            Eventually.passes(
                     () -> assertThat(execute(leader, "VACUUM").statusCode()).isEqualTo(200));
             assertThat(cluster.nodes()).allMatch(ClusterNode::alive);
             var _ = cluster.checkSameEverywhere();
@@ -56,7 +57,7 @@ class DiskRoomIT {
             leave(tight, 50);
 
             for (var asked : cluster.nodes()) {
-                cluster.eventually(() -> {
+                Eventually.passes(() -> {
                     var refused = execute(asked, "INSERT INTO t VALUES (99, 'more')");
                     assertThat(refused.statusCode()).isEqualTo(503);
                     assertThat(refused.body())
@@ -70,7 +71,7 @@ class DiskRoomIT {
                     .isEqualTo(List.of(List.of("10")));
 
             cluster.freeDisk(tight);
-            cluster.eventually(() -> leader.execute("INSERT INTO t VALUES (0, 'more')"));
+            Eventually.passes(() -> leader.execute("INSERT INTO t VALUES (0, 'more')"));
             assertThat(cluster.nodes()).allMatch(ClusterNode::alive);
             assertThat(leader.log())
                     .containsOnlyOnce("a disk is nearly full, the database may not grow node=" + tight.id())
@@ -110,7 +111,7 @@ class DiskRoomIT {
                                     + ROWS.formatted(900_000) + ")");
 
             assertThat(answer.toString()).contains("stopped: the disk is nearly full, and this query was filling it");
-            cluster.eventually(() -> node.execute("CREATE TABLE t (x)"));
+            Eventually.passes(() -> node.execute("CREATE TABLE t (x)"));
         }
     }
 

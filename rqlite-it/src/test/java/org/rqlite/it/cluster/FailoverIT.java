@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.rqlite.it.Eventually;
+import org.rqlite.testkit.Eventually;
 
 /// How long nobody can write, at default timeouts. The figures are printed; the bounds leave a busy machine some room.
 ///

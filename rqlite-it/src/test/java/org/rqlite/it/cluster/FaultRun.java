@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
-import org.rqlite.it.Eventually;
+import org.rqlite.testkit.Eventually;
 
 /// Faults, one after the other, under clients whose histories are checked after each.
 final class FaultRun {

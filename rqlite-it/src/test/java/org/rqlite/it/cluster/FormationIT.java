@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.rqlite.it.Eventually;
 import org.rqlite.it.fault.Family;
+import org.rqlite.testkit.Eventually;
 
 /// Clusters that form in any order, with delays, kills, lost disks and cuts meanwhile, with lists that are written
 /// differently or overlap: one cluster comes out, all are in it within 30 seconds, and what was acknowledged on the way
@@ -144,7 +144,7 @@ class FormationIT {
     }
 
     private static void check(TestCluster cluster, Formation formation, long acknowledged, String replay) {
-        cluster.eventually(() -> {
+        Eventually.passes(() -> {
             var ids = cluster.nodes().stream()
                     .map(node -> node.status().clusterId())
                     .collect(Collectors.toSet());

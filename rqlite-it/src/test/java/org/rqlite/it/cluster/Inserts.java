@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
-import org.rqlite.it.Eventually;
+import org.rqlite.testkit.Eventually;
 
 /// Clients that insert rows with unique keys through any node, whatever happens, and remember what they were told.
 ///
@@ -91,7 +91,7 @@ final class Inserts implements AutoCloseable {
     void stopAndCheck() {
         close();
         var found = new HashMap<Long, Integer>();
-        cluster.eventually(() -> {
+        Eventually.passes(() -> {
             found.clear();
             var rows =
                     cluster.leader().query("SELECT key, count(*) FROM inserted GROUP BY key", ReadLevel.LINEARIZABLE);

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.rqlite.it.Eventually;
+import org.rqlite.testkit.Eventually;
 
 /// Scripts wait until `/status` names a leader and go on at once, as the test suite of rqlite does.
 class LeaderSeenIT {
@@ -41,14 +41,14 @@ class LeaderSeenIT {
             for (var node : cluster.nodes()) useOnceItNamesALeader(node, 0);
 
             var follower = cluster.followers().getFirst();
-            cluster.eventually(() -> assertThat(rows(follower)).isEqualTo(3));
+            Eventually.passes(() -> assertThat(rows(follower)).isEqualTo(3));
             follower.crash();
             follower.launch();
             useOnceItNamesALeader(follower, 3);
 
             var old = cluster.leader();
             for (var node : cluster.nodes())
-                cluster.eventually(() -> assertThat(rows(node)).isEqualTo(4));
+                Eventually.passes(() -> assertThat(rows(node)).isEqualTo(4));
             old.crash();
             var others = cluster.nodes().stream().filter(node -> node != old).toList();
             for (var node : others) await(node, false);

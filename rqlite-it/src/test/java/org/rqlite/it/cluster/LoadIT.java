@@ -14,8 +14,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.rqlite.it.Eventually;
 import org.rqlite.it.LoadFile;
+import org.rqlite.testkit.Eventually;
 
 /// Databases that are loaded into a cluster, as a client does it.
 @Tag("heavy") // the disk
@@ -85,7 +85,7 @@ class LoadIT {
             if (answer.equals(LOADED)) assertThat(tables).containsExactly("behind", "second");
             else if (answer.contains("nothing was changed")) assertThat(tables).containsExactly("behind", "first");
             else assertThat(tables).isIn(List.of("behind", "first"), List.of("behind", "second"));
-            cluster.eventually(
+            Eventually.passes(
                     () -> cluster.nodes().forEach(node -> assertThat(left(node)).isEmpty()));
         }
     }

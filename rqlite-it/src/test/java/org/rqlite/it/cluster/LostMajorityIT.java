@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rqlite.it.TestNode;
+import org.rqlite.testkit.Eventually;
 
 /// Two of three nodes lose their disks: nobody can lead any more, each says so, and the survivor hands out what it has.
 class LostMajorityIT {
@@ -37,12 +38,12 @@ class LostMajorityIT {
             cluster.nodes().forEach(ClusterNode::launch);
 
             for (var node : cluster.nodes()) {
-                cluster.eventually(() -> assertThat(node.readiness())
+                Eventually.passes(() -> assertThat(node.readiness())
                         .contains(
                                 "2 of 3 voters came back with empty disks, [n2, n3]",
                                 "node n1 at ",
                                 "/db/backup?noleader"));
-                cluster.eventually(() -> assertThat(node.log()).contains("2 of 3 voters came back with empty disks"));
+                Eventually.passes(() -> assertThat(node.log()).contains("2 of 3 voters came back with empty disks"));
             }
             for (var form : List.of("", "&vacuum")) {
                 var file = new BackupClient(survivor).save("?noleader" + form, folder.resolve("backup" + form));

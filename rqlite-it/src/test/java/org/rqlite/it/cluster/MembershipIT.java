@@ -10,6 +10,7 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.rqlite.testkit.Eventually;
 
 /// What an operator does to a cluster by HTTP, on whichever node it is asked for.
 class MembershipIT {
@@ -32,9 +33,9 @@ class MembershipIT {
 
             var removed = ask(third, "DELETE", "/remove", leader);
             assertThat(removed.statusCode()).as(removed.body()).isEqualTo(200);
-            cluster.eventually(() -> assertThat(members(heir)).doesNotContain("\"" + leader.id() + "\""));
-            cluster.eventually(() -> assertThat(leader.readiness()).contains("removed from the cluster"));
-            cluster.eventually(() ->
+            Eventually.passes(() -> assertThat(members(heir)).doesNotContain("\"" + leader.id() + "\""));
+            Eventually.passes(() -> assertThat(leader.readiness()).contains("removed from the cluster"));
+            Eventually.passes(() ->
                     assertThat(third.log()).contains("node with ID " + leader.id() + " left the cluster, voters=["));
             third.execute("INSERT INTO t VALUES (2)");
 
@@ -54,7 +55,7 @@ class MembershipIT {
             assertThat(removed.statusCode()).as(removed.body()).isEqualTo(200);
             var next = cluster.awaitLeaderAmong(others);
             next.execute("CREATE TABLE t (a)");
-            cluster.eventually(() -> assertThat(members(next)).doesNotContain("\"" + leader.id() + "\""));
+            Eventually.passes(() -> assertThat(members(next)).doesNotContain("\"" + leader.id() + "\""));
         }
     }
 

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.rqlite.it.doctor.Doctor;
 import org.rqlite.security.Tls;
 import org.rqlite.testkit.Authority;
+import org.rqlite.testkit.Eventually;
 
 /// Everything that crosses the node-to-node port, with users and each transport.
 class NodeTlsIT {
@@ -30,11 +31,11 @@ class NodeTlsIT {
         var locks = Locks.make(folder);
         try (var cluster = TestCluster.start(
                 ClusterSpec.of(3).withFrequentSnapshots().with(locks.auth()).with(locks.between(transport)))) {
-            cluster.eventually(() -> cluster.followers().getFirst().execute("CREATE TABLE IF NOT EXISTS t (a)"));
+            Eventually.passes(() -> cluster.followers().getFirst().execute("CREATE TABLE IF NOT EXISTS t (a)"));
             cluster.cutPower(cluster.nodes());
 
             // the restart has closed a segment of the log, which can be purged now
-            cluster.eventually(() -> {
+            Eventually.passes(() -> {
                 var follower = cluster.followers().getFirst();
                 for (var row = 0; row < 20; row++) follower.execute("INSERT INTO t VALUES (1)");
                 assertThat(cluster.nodes()).allMatch(node -> node.status().firstInLog() > 2);
@@ -44,7 +45,7 @@ class NodeTlsIT {
             cluster.wipe(wiped);
             cluster.restart(wiped);
             var _ = cluster.checkSameEverywhere();
-            cluster.eventually(() -> assertThat(wiped.client().told("GET /db/backup?fmt=sql", ""))
+            Eventually.passes(() -> assertThat(wiped.client().told("GET /db/backup?fmt=sql", ""))
                     .contains("CREATE TABLE"));
             assertThat(wiped.client().told("GET /status?key=mux.tls", ""))
                     .contains(transport == Locks.Transport.PLAIN ? "disabled" : "enabled");
@@ -52,11 +53,11 @@ class NodeTlsIT {
 
             var gone = cluster.leader();
             var asked = cluster.node(gone.number() % 3 + 1);
-            cluster.eventually(() -> assertThat(asked.client()
+            Eventually.passes(() -> assertThat(asked.client()
                             .as("remove", Locks.PASSWORD)
                             .told("DELETE /remove", "{\"id\":\"" + gone.id() + "\"}"))
                     .isEqualTo("200 "));
-            cluster.eventually(() -> assertThat(asked.status().members()).isEqualTo(2));
+            Eventually.passes(() -> assertThat(asked.status().members()).isEqualTo(2));
         }
     }
 
@@ -89,9 +90,9 @@ class NodeTlsIT {
                 var before = other.log().length();
                 other.flags(Locks.all(join, stranger.flags));
                 other.launch();
-                cluster.eventually(
+                Eventually.passes(
                         () -> assertThat(other.log().substring(before)).contains(stranger.hears));
-                cluster.eventually(() -> assertThat(node.log()).contains(stranger.logged));
+                Eventually.passes(() -> assertThat(node.log()).contains(stranger.logged));
                 other.crash();
             }
             assertThat(node.status().members()).isEqualTo(1);

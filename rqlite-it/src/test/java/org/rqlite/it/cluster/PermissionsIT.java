@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rqlite.it.LoadFile;
 import org.rqlite.security.Permission;
+import org.rqlite.testkit.Eventually;
 
 /// Users in a cluster that speaks HTTPS.
 class PermissionsIT {
@@ -81,11 +82,11 @@ class PermissionsIT {
                     .hasAuthority(leader.place().http());
 
             Files.writeString(locks.users(), "[");
-            cluster.eventually(
+            Eventually.passes(
                     () -> assertThat(leader.log()).contains("[ERROR] keeping the users read before: " + locks.users()));
             assertThat(leader.client().told("GET /metrics", "")).contains("rqlite_security_files_broken 1");
             Files.writeString(locks.users(), Files.readString(copy).replaceAll("\\[\"[a-z-]+\"]", "[]"));
-            cluster.eventually(
+            Eventually.passes(
                     () -> assertThat(leader.client().told("GET /status", "")).isEqualTo("401 "));
             for (var one : CASES) {
                 assertThat(as(follower, one.user).told(one.line, one.body))
@@ -142,7 +143,7 @@ class PermissionsIT {
 
             other.flags(Locks.all(join, List.of("-join-as", "join-read-only", "-join-attempts", "99")));
             other.launch();
-            cluster.eventually(() ->
+            Eventually.passes(() ->
                     assertThat(other.log()).contains("unauthorized: give -join-as a user with the permission join"));
             other.crash();
             assertThat(leader.status().members()).isEqualTo(1);
@@ -160,11 +161,11 @@ class PermissionsIT {
             other.flags(
                     Locks.all(join, List.of("-join-as", "remove", "-raft-non-voter", "-raft-cluster-remove-shutdown")));
             cluster.restart(other);
-            cluster.eventually(() -> assertThat(other.log().substring(before))
+            Eventually.passes(() -> assertThat(other.log().substring(before))
                     .as("a member needs no permission")
                     .contains("node HTTP API available"));
             assertThat(other.terminate()).isZero();
-            cluster.eventually(() -> assertThat(leader.status().members()).isEqualTo(1));
+            Eventually.passes(() -> assertThat(leader.status().members()).isEqualTo(1));
         }
     }
 
@@ -176,7 +177,7 @@ class PermissionsIT {
             cluster.nodes().forEach(ClusterNode::launch);
 
             for (var node : cluster.nodes()) {
-                cluster.eventually(() -> assertThat(node.log()).contains("unauthorized: give -join-as"));
+                Eventually.passes(() -> assertThat(node.log()).contains("unauthorized: give -join-as"));
                 assertThat(node.status().clusterId()).isEmpty();
             }
         }
@@ -194,11 +195,10 @@ class PermissionsIT {
             inserts.awaitMore(100);
 
             Files.write(locks.node().certificate(), Files.readAllBytes(renewed.certificate()));
-            cluster.eventually(
-                    () -> assertThat(node.log()).contains(locks.node().key() + " is not the key"));
+            Eventually.passes(() -> assertThat(node.log()).contains(locks.node().key() + " is not the key"));
             assertThat(presented(node, locks)).isEqualTo("CN=node");
             Files.write(locks.node().key(), Files.readAllBytes(renewed.key()));
-            cluster.eventually(() -> assertThat(presented(node, locks)).isEqualTo("CN=renewed"));
+            Eventually.passes(() -> assertThat(presented(node, locks)).isEqualTo("CN=renewed"));
 
             inserts.awaitMore(100);
             inserts.stopAndCheck();

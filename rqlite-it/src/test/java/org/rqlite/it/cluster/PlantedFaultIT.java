@@ -7,8 +7,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.rqlite.it.Eventually;
 import org.rqlite.it.cluster.LyingProxy.Lie;
+import org.rqlite.testkit.Eventually;
 
 /// A check that finds nothing proves nothing: lies to the clients must be found out by the same clients and the same
 /// checks that find nothing in [FaultRunIT].

@@ -15,12 +15,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.rqlite.it.Eventually;
 import org.rqlite.it.fault.ClockOffset;
 import org.rqlite.it.fault.Network;
 import org.rqlite.it.fault.NetworkNamespaces;
 import org.rqlite.it.fault.ProxyNetwork;
 import org.rqlite.it.fault.SmallDisk;
+import org.rqlite.testkit.Eventually;
 
 /// Nodes of the image, each a process, and all that may happen to them.
 ///
@@ -28,7 +28,6 @@ import org.rqlite.it.fault.SmallDisk;
 /// gone when the cluster is closed; what the nodes printed stays in `target/node-logs`.
 public final class TestCluster implements AutoCloseable {
     private static final Duration LEADER_MAX = Duration.ofSeconds(30);
-    private static final Duration EVENTUALLY_MAX = Duration.ofSeconds(60);
 
     private final Path home;
     private final Network network;
@@ -287,28 +286,11 @@ public final class TestCluster implements AutoCloseable {
         });
     }
 
-    /// Waits until an assertion holds; fails as it failed last.
-    public void eventually(Runnable assertion) {
-        var last = new ArrayList<AssertionError>();
-        var held = Eventually.within(EVENTUALLY_MAX, () -> {
-            try {
-                assertion.run();
-                return true;
-            } catch (AssertionError e) {
-                last.add(e);
-                if (last.size() > 1) last.removeFirst();
-                Eventually.pause(Duration.ofMillis(20));
-                return false;
-            }
-        });
-        if (!held) throw last.getLast();
-    }
-
     /// Waits until all nodes have applied the same entries, and checks that they hold the same. Nobody may write.
     ///
     /// @return the index at which they were compared
     public long checkSameEverywhere() {
-        eventually(() -> {
+        Eventually.passes(() -> {
             var applied = applied();
             if (applied.stream().distinct().count() != 1) throw new AssertionError("applied: " + applied);
         });
@@ -327,7 +309,7 @@ public final class TestCluster implements AutoCloseable {
     /// Has the nodes compare their databases themselves.
     public void checkVerified() {
         var client = node(1).client();
-        eventually(() -> {
+        Eventually.passes(() -> {
             var answer = client.ask(client.post("/debug/verify?wait&timeout=14s", ""));
             assertThat(answer.map(HttpResponse::body).orElse(""))
                     .contains("\"state\":\"equal\"", "\"silent\":[]", "\"differences\":[]");

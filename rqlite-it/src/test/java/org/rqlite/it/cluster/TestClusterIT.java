@@ -11,6 +11,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rqlite.it.fault.FakeClock;
+import org.rqlite.testkit.Eventually;
 
 /// The faults themselves, on a cluster of one: does what is said to happen happen?
 class TestClusterIT {
@@ -45,7 +46,7 @@ class TestClusterIT {
         node.execute("INSERT INTO t DEFAULT VALUES");
 
         step.accept(Duration.ofHours(5));
-        cluster.eventually(() -> {
+        Eventually.passes(() -> {
             node.execute("INSERT INTO t DEFAULT VALUES");
             assertThat(span(node)).isBetween(17_900L, 18_100L);
         });
@@ -55,7 +56,7 @@ class TestClusterIT {
                 .isEqualTo(List.of(List.of("0")));
 
         step.accept(Duration.ofHours(-9));
-        cluster.eventually(() -> {
+        Eventually.passes(() -> {
             node.execute("INSERT INTO t DEFAULT VALUES");
             assertThat(span(node)).isBetween(-14_500L, -14_300L);
         });

@@ -8,8 +8,8 @@ import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicLong;
-import org.rqlite.it.Eventually;
 import org.rqlite.it.history.Fate;
+import org.rqlite.testkit.Eventually;
 
 /// Clients at work on a cluster, in epochs that are checked one after the other.
 final class Workload implements AutoCloseable {

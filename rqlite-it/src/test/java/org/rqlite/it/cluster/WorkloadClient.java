@@ -10,11 +10,11 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.rqlite.it.Eventually;
 import org.rqlite.it.history.BankAction;
 import org.rqlite.it.history.CollectionAction;
 import org.rqlite.it.history.Fate;
 import org.rqlite.it.history.RegisterAction;
+import org.rqlite.testkit.Eventually;
 
 /// One client: asks any node for anything, one thing at a time, and notes call, return and what it was told.
 final class WorkloadClient {

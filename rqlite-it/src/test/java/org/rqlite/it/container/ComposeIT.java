@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.rqlite.it.Eventually;
 import org.rqlite.it.guide.SecurityGuide;
+import org.rqlite.testkit.Eventually;
 
 /// `packaging/docker/compose.yaml`, brought up by Compose itself.
 class ComposeIT {

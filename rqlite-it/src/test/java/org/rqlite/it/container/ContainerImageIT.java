@@ -14,9 +14,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
-import org.rqlite.it.Eventually;
 import org.rqlite.it.NodeClient;
 import org.rqlite.it.fault.Command;
+import org.rqlite.testkit.Eventually;
 import org.rqlite.testkit.Ports;
 
 /// The container image, built from its Dockerfile and run by a real engine as the manifest for Kubernetes runs it: not

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.rqlite.disco.testkit.ConsulServer;
-import org.rqlite.it.Eventually;
+import org.rqlite.testkit.Eventually;
 
 /// Nodes whose token may write their keys and make no session, as suffices for rqlite.
 class ConsulWithoutSessionsIT {

@@ -2,8 +2,8 @@
 package org.rqlite.it.discovery;
 
 import java.time.Duration;
-import org.rqlite.it.Eventually;
 import org.rqlite.it.cluster.ClusterNode;
+import org.rqlite.testkit.Eventually;
 
 /// The moments between two steps of a founding (K1).
 enum Cut {

@@ -12,10 +12,10 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.rqlite.it.Eventually;
 import org.rqlite.it.FormingNode;
 import org.rqlite.it.doctor.Diagnosis;
 import org.rqlite.it.doctor.Doctor;
+import org.rqlite.testkit.Eventually;
 
 /// `rqlited doctor -forget-cluster` gives up a cluster that is gone for good, and no other (K3).
 abstract class ForgetClusterContract {

@@ -17,9 +17,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.rqlite.disco.testkit.Waiting;
-import org.rqlite.it.Eventually;
 import org.rqlite.it.cluster.ClusterNode;
+import org.rqlite.testkit.Eventually;
 
 /// A founder that is killed or paused between any two steps, and answers that get lost: one cluster comes of it (K1).
 ///
@@ -164,7 +163,7 @@ abstract class FounderCrashContract {
                     () -> "the others wait" + scenario.cluster().told(),
                     () -> others.stream().allMatch(node -> node.log().contains(WAITS)));
         }
-        Waiting.throughout(
+        Eventually.throughout(
                 blow == Blow.PAUSED ? LEASE_MAX : STEADY,
                 "nobody founds another cluster",
                 () -> mode.get("cluster").equals(formed) && others.stream().noneMatch(ClusterNode::ready));
@@ -174,7 +173,7 @@ abstract class FounderCrashContract {
     private static void arrivesInVain(RegistryMode mode, WriteTrap trap) {
         var version = mode.version("cluster");
         trap.release(FORMED_MAX);
-        Waiting.throughout(STEADY, "the key stays as the others wrote it", () -> mode.version("cluster") == version);
+        Eventually.throughout(STEADY, "the key stays as the others wrote it", () -> mode.version("cluster") == version);
     }
 
     /// As `rqlited doctor -forget-cluster` does.

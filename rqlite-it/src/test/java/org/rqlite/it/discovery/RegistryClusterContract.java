@@ -10,7 +10,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.rqlite.it.Eventually;
+import org.rqlite.testkit.Eventually;
 
 /// Clusters that form by a real Consul and a real etcd, whatever happens to nodes and store (K1-K4).
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

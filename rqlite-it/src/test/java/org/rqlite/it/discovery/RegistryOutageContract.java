@@ -7,9 +7,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.rqlite.disco.testkit.Waiting;
-import org.rqlite.it.Eventually;
 import org.rqlite.it.cluster.ClusterNode;
+import org.rqlite.testkit.Elapsed;
+import org.rqlite.testkit.Eventually;
 
 /// A Consul or an etcd that is down, frozen or emptied hurts no cluster, and a late write hurts no key (K2-K4).
 abstract class RegistryOutageContract {
@@ -48,7 +48,7 @@ abstract class RegistryOutageContract {
                 () -> nodes.stream().allMatch(node -> node.log().contains("failed to get leader: ")));
         assertThat(nodes).noneMatch(ClusterNode::ready);
         mode.server().restart();
-        return Waiting.time(() -> {
+        return Elapsed.of(() -> {
             scenario.whole();
             keyIsCurrent(mode, scenario);
         });
@@ -64,14 +64,14 @@ abstract class RegistryOutageContract {
         }
         assertThat(scenario.cluster().leader()).isEqualTo(leader);
         mode.server().thaw();
-        return Waiting.time(() -> keyStaysCurrent(mode, scenario)).minus(STEADY);
+        return Elapsed.of(() -> keyStaysCurrent(mode, scenario)).minus(STEADY);
     }
 
     private static Duration comesBackFromLoss(RegistryMode mode, Scenario scenario) {
         mode.server().wipe();
         scenario.serves();
         mode.server().restart();
-        var took = Waiting.time(() -> keyIsCurrent(mode, scenario));
+        var took = Elapsed.of(() -> keyIsCurrent(mode, scenario));
         scenario.whole();
         return took;
     }
@@ -95,7 +95,7 @@ abstract class RegistryOutageContract {
         Eventually.pause(DOWN);
         scenario.serves();
         mode.server().restart();
-        var took = Waiting.time(() -> keyIsCurrent(mode, scenario));
+        var took = Elapsed.of(() -> keyIsCurrent(mode, scenario));
         assertThat(mode.names(old.number())).isFalse();
         assertThat(cluster.leader()).isEqualTo(next);
         return took;

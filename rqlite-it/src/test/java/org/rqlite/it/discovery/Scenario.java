@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.rqlite.it.Eventually;
 import org.rqlite.it.cluster.ClusterNode;
 import org.rqlite.it.cluster.ReadLevel;
 import org.rqlite.it.cluster.TestCluster;
+import org.rqlite.testkit.Eventually;
 
 /// Three nodes that find each other by a discovery service, and what may happen to them.
 final class Scenario implements AutoCloseable {
@@ -107,7 +107,7 @@ final class Scenario implements AutoCloseable {
                 () -> "all ready" + cluster.told(),
                 () -> cluster.nodes().stream().allMatch(ClusterNode::ready));
         var took = Duration.ofNanos(System.nanoTime() - start);
-        cluster.eventually(() -> {
+        Eventually.passes(() -> {
             assertThat(ids()).hasSize(1).doesNotContain("");
             assertThat(cluster.nodes().stream().map(node -> node.status().members()))
                     .containsOnly(SIZE);
@@ -118,7 +118,7 @@ final class Scenario implements AutoCloseable {
 
     /// All that was ever acknowledged is there, and one more row can be written.
     void serves() {
-        cluster.eventually(() -> {
+        Eventually.passes(() -> {
             var leader = cluster.leader();
             leader.execute("CREATE TABLE IF NOT EXISTS t (a INTEGER PRIMARY KEY)");
             var count = leader.query("SELECT count(*) FROM t WHERE a <= " + rows, ReadLevel.LINEARIZABLE);

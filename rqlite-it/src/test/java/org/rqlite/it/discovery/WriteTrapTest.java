@@ -12,7 +12,7 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
-import org.rqlite.it.Eventually;
+import org.rqlite.testkit.Eventually;
 
 class WriteTrapTest {
     private static final InetAddress HERE = InetAddress.getLoopbackAddress();

@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.rqlite.it.Eventually;
+import org.rqlite.testkit.Eventually;
 
 /// Namespaces of the kernel, with a web server of the JDK in the place of each node.
 class NetworkNamespacesIT {

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.rqlite.it.Eventually;
+import org.rqlite.testkit.Eventually;
 
 /// The package for Debian, installed on a fresh one by the commands of the README.
 class DebianGuideIT {

@@ -11,11 +11,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.rqlite.it.Eventually;
 import org.rqlite.it.container.DebianArchive;
 import org.rqlite.it.fault.Command;
 import org.rqlite.it.fault.NetworkNamespaces;
 import org.rqlite.it.fault.SmallDisk;
+import org.rqlite.testkit.Eventually;
 
 /// A machine with Debian that boots by systemd: processes, network and files are its own, the kernel is shared.
 final class DebianMachine implements AutoCloseable {

@@ -21,10 +21,10 @@ import java.util.stream.Collectors;
 import org.rqlite.disco.testkit.DnsServer;
 import org.rqlite.disco.testkit.TcpProxy;
 import org.rqlite.disco.testkit.Zone;
-import org.rqlite.it.Eventually;
 import org.rqlite.it.TestNode;
 import org.rqlite.it.cluster.Json;
 import org.rqlite.it.fault.NetworkNamespaces;
+import org.rqlite.testkit.Eventually;
 
 /// The machines that the guide speaks of: `host1` and so on, with ports of their own, a DNS server, and Consul and etcd
 /// where the guide has them. What is typed on one runs there with its `ID` and `HOST`.

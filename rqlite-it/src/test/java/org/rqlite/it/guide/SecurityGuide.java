@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import org.rqlite.it.Eventually;
 import org.rqlite.it.TestNode;
+import org.rqlite.testkit.Eventually;
 import org.rqlite.testkit.Ports;
 
 /// One shell in which the pages on security are typed, block by block. It ends at the first command that fails.

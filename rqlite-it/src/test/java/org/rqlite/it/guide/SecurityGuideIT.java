@@ -15,11 +15,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.rqlite.it.Eventually;
 import org.rqlite.it.Session;
 import org.rqlite.it.cluster.Answer;
 import org.rqlite.it.cluster.ReadLevel;
 import org.rqlite.it.cluster.SqlClient;
+import org.rqlite.testkit.Eventually;
 
 /// The pages on users, HTTPS and TLS between nodes, as a reader types them.
 class SecurityGuideIT {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rqlite.api.ConsistencyLevel;
 import org.rqlite.api.Request;
-import org.rqlite.it.Eventually;
+import org.rqlite.testkit.Eventually;
 
 /// Whatever clients send, a node answers as documented, changes nothing that it refused, keeps nothing, and serves on.
 ///

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.rqlite.api.ConsistencyLevel;
 import org.rqlite.api.Request;
-import org.rqlite.it.Eventually;
+import org.rqlite.testkit.Eventually;
 
 /// Three whole nodes within this process that are one cluster.
 final class LocalCluster implements AutoCloseable {

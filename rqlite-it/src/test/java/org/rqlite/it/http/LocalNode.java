@@ -25,11 +25,11 @@ import org.rqlite.api.Statement;
 import org.rqlite.api.metrics.Metrics;
 import org.rqlite.http.HttpConfig;
 import org.rqlite.http.HttpServer;
-import org.rqlite.it.Eventually;
 import org.rqlite.security.ApiSecurity;
 import org.rqlite.security.PeerSecurity;
 import org.rqlite.store.Store;
 import org.rqlite.store.StoreConfig;
+import org.rqlite.testkit.Eventually;
 import org.rqlite.testkit.Ports;
 
 /// A whole node within this process: a real store behind a real HTTP server.

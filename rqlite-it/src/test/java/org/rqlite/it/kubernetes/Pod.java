@@ -9,10 +9,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.rqlite.it.Eventually;
 import org.rqlite.it.NodeClient;
 import org.rqlite.it.TestNode;
 import org.rqlite.it.container.EntryPoint;
+import org.rqlite.testkit.Eventually;
 
 /// A pod as far as a node can tell: the container's entry point with the manifest's arguments, in a place that has an
 /// address, a host name, and files of the resolver, as a kubelet makes them.

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.rqlite.it.Eventually;
+import org.rqlite.testkit.Eventually;
 
 /// Three nodes, then five, that are given the arguments of the manifest and nothing else, find each other by the
 /// headless service's name, whatever becomes of their addresses.
