@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.disco.consul;
 
+import org.rqlite.testkit.Authority;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -19,7 +20,6 @@ import org.rqlite.api.disco.CheckAndSet;
 import org.rqlite.api.disco.DiscoveryException;
 import org.rqlite.api.disco.RegistryDiscovery;
 import org.rqlite.api.disco.RegistryDiscovery.Hold;
-import org.rqlite.disco.testkit.Certificates;
 import org.rqlite.disco.testkit.ConsulServer;
 import org.rqlite.disco.testkit.FirstAnswer;
 
@@ -30,13 +30,13 @@ class ConsulTlsTest {
     static Path folder;
 
     private static ConsulServer server;
-    private static Certificates ours;
-    private static Certificates others;
+    private static Authority ours;
+    private static Authority others;
 
     @BeforeAll
     static void start() {
-        ours = Certificates.make(folder, "ours");
-        others = Certificates.make(folder, "others");
+        ours = Authority.make(folder, "ours");
+        others = Authority.make(folder, "others");
         server = ConsulServer.startTls(ours);
         try (var registry = open(files(ours, ours))) {
             FirstAnswer.await(registry);
@@ -68,8 +68,10 @@ class ConsulTlsTest {
 
     @Test
     void theAuthoritiesOfTheJdkAreTakenWhenNoneIsNamed() {
+        var shown = ours.issue("client", Authority.LOCAL);
+
         refused(
-                "\"cert_file\": \"" + ours.certificate() + "\", \"key_file\": \"" + ours.key() + "\"",
+                "\"cert_file\": \"" + shown.certificate() + "\", \"key_file\": \"" + shown.key() + "\"",
                 "certification path");
     }
 
@@ -87,7 +89,7 @@ class ConsulTlsTest {
 
     @Test
     void aClientWithoutCertificateDoesNotRead() {
-        try (var registry = open("\"ca_file\": \"" + ours.authority() + "\"")) {
+        try (var registry = open("\"ca_file\": \"" + ours.own().certificate() + "\"")) {
             assertThatThrownBy(() -> registry.read("x")).isInstanceOf(DiscoveryException.class);
         }
     }
@@ -100,9 +102,10 @@ class ConsulTlsTest {
         }
     }
 
-    private static String files(Certificates trusted, Certificates shown) {
+    private static String files(Authority trusted, Authority issuer) {
+        var shown = issuer.issue("client", Authority.LOCAL);
         return "\"ca_file\": \"%s\", \"cert_file\": \"%s\", \"key_file\": \"%s\""
-                .formatted(trusted.authority(), shown.certificate(), shown.key());
+                .formatted(trusted.own().certificate(), shown.certificate(), shown.key());
     }
 
     private static RegistryDiscovery open(String tls) {

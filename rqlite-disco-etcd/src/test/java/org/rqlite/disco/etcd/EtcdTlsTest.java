@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.disco.etcd;
 
+import org.rqlite.testkit.Authority;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -19,7 +20,6 @@ import org.rqlite.api.disco.DiscoveryException;
 import org.rqlite.api.disco.DiscoverySettings;
 import org.rqlite.api.disco.RegistryDiscovery;
 import org.rqlite.api.disco.RegistryDiscovery.Hold;
-import org.rqlite.disco.testkit.Certificates;
 import org.rqlite.disco.testkit.EtcdServer;
 import org.rqlite.disco.testkit.FirstAnswer;
 import org.rqlite.testkit.Elapsed;
@@ -31,13 +31,13 @@ class EtcdTlsTest {
     static Path folder;
 
     private static EtcdServer server;
-    private static Certificates ours;
-    private static Certificates others;
+    private static Authority ours;
+    private static Authority others;
 
     @BeforeAll
     static void start() {
-        ours = Certificates.make(folder, "ours");
-        others = Certificates.make(folder, "others");
+        ours = Authority.make(folder, "ours");
+        others = Authority.make(folder, "others");
         server = EtcdServer.startTls(ours);
         try (var registry = open("https://", files(ours, ours))) {
             FirstAnswer.await(registry);
@@ -86,7 +86,7 @@ class EtcdTlsTest {
 
     @Test
     void aClientWithoutCertificateIsRefused() {
-        refused("https://", ", \"trusted-ca-file\": \"" + ours.authority() + "\"", "certificate");
+        refused("https://", ", \"trusted-ca-file\": \"" + ours.own().certificate() + "\"", "certificate");
     }
 
     @Test
@@ -118,9 +118,10 @@ class EtcdTlsTest {
         }
     }
 
-    private static String files(Certificates trusted, Certificates shown) {
+    private static String files(Authority trusted, Authority issuer) {
+        var shown = issuer.issue("client", Authority.LOCAL);
         return ", \"trusted-ca-file\": \"%s\", \"cert-file\": \"%s\", \"key-file\": \"%s\""
-                .formatted(trusted.authority(), shown.certificate(), shown.key());
+                .formatted(trusted.own().certificate(), shown.certificate(), shown.key());
     }
 
     private static RegistryDiscovery open(String scheme, String more) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.disco.testkit;
 
+import org.rqlite.testkit.Authority;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URLEncoder;
@@ -80,11 +81,12 @@ public record ConsulServer(RealServer server, String token) implements RawStore,
 
     /// Starts one that takes clients with a certificate only, at [#tlsPort()].
     ///
-    /// @param certificates its own, and who signs its clients
+    /// @param authority issues its certificate, which also names `kv.example`, and those of its clients
     /// @return the server
-    public static ConsulServer startTls(Certificates certificates) {
-        var tls = ", \"cert_file\": \"" + certificates.certificate() + "\", \"key_file\": \"" + certificates.key()
-                + "\", \"ca_file\": \"" + certificates.authority()
+    public static ConsulServer startTls(Authority authority) {
+        var own = authority.issue("server", Authority.LOCAL + ",DNS:kv.example");
+        var tls = ", \"cert_file\": \"" + own.certificate() + "\", \"key_file\": \"" + own.key()
+                + "\", \"ca_file\": \"" + authority.own().certificate()
                 + "\", \"verify_incoming_https\": true";
         return new ConsulServer(RealServers.ofThisMachine().start(Kind.BINARY, command(tls)), "");
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.disco.testkit;
 
+import org.rqlite.testkit.Authority;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -44,16 +45,17 @@ public record EtcdServer(RealServer server, boolean tls) implements RawStore, Au
 
     /// Starts one that takes clients with a certificate only.
     ///
-    /// @param certificates its own, and who signs its clients
+    /// @param authority issues its certificate, which also names `kv.example`, and those of its clients
     /// @return the server
-    public static EtcdServer startTls(Certificates certificates) {
+    public static EtcdServer startTls(Authority authority) {
+        var own = authority.issue("server", Authority.LOCAL + ",DNS:kv.example");
         var more = List.of(
                 "--cert-file",
-                certificates.certificate().toString(),
+                own.certificate().toString(),
                 "--key-file",
-                certificates.key().toString(),
+                own.key().toString(),
                 "--trusted-ca-file",
-                certificates.authority().toString(),
+                authority.own().certificate().toString(),
                 "--client-cert-auth");
         return new EtcdServer(RealServers.ofThisMachine().start(Kind.BINARY, command(more, "https")), true);
     }
