@@ -206,7 +206,7 @@ public final class Training {
     }
 
     private void signal(String name) throws Exception {
-        var kill = new ProcessBuilder("kill", "-" + name, Long.toString(nodes[TRAINED].pid())).start();
+        var kill = new ProcessBuilder("sh", "-c", "kill -" + name + " " + nodes[TRAINED].pid()).start(); // a builtin
         if (kill.waitFor() != 0) throw new IOException("cannot send " + name);
     }
 

@@ -2,7 +2,6 @@
 package org.rqlite.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -20,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rqlite.testkit.Ports;
+import org.rqlite.testkit.Prerequisites;
 
 /// What the launched program answers to command lines that start no node: text on standard error, and exit code.
 class CommandLineIT {
@@ -116,7 +116,8 @@ class CommandLineIT {
 
     @Test
     void aDataFolderOfAnotherUserEndsWithOneAndTheCommandThatGivesIt() throws Exception {
-        assumeTrue(Files.getOwner(temp).getName().equals("root"));
+        Prerequisites.require(
+                Files.getOwner(temp).getName().equals("root"), "the user cannot be changed: run the tests as root");
         Files.setPosixFilePermissions(temp, PosixFilePermissions.fromString("rwxr-xr-x"));
         var volume = Files.createDirectory(temp.resolve("volume"));
 

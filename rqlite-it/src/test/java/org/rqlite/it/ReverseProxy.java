@@ -1,24 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.it;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.rqlite.testkit.Eventually;
 import org.rqlite.testkit.Ports;
+import org.rqlite.testkit.Prerequisites;
 
 /// A real nginx or HAProxy before a node, on loopback, with as little configuration as people write.
 final class ReverseProxy implements AutoCloseable {
     private static final Duration START_MAX = Duration.ofSeconds(20);
-    private static final List<String> FOLDERS = List.of("/usr/sbin", "/usr/local/sbin", "/usr/bin", "/usr/local/bin");
 
     private final Process process;
     private final int port;
@@ -71,18 +67,12 @@ final class ReverseProxy implements AutoCloseable {
     }
 
     private static ReverseProxy start(Path folder, int node, String settings, String program, String... arguments) {
-        var binary = FOLDERS.stream()
-                .map(place -> Path.of(place, program))
-                .filter(Files::isExecutable)
-                .findFirst();
-        if (System.getenv("CI") == null) assumeThat(binary).as(program).isPresent();
-        assertThat(binary).as(program + " is installed").isPresent();
+        var binary = Prerequisites.program(program);
         var port = Ports.free();
         try {
             var text = settings.replace("$port", "" + port).replace("$node", "" + node);
             var file = Files.writeString(folder.resolve(program + ".conf"), text);
-            var command = Stream.of(
-                            Stream.of(binary.get().toString()), Stream.of(arguments), Stream.of(file.toString()))
+            var command = Stream.of(Stream.of(binary.toString()), Stream.of(arguments), Stream.of(file.toString()))
                     .flatMap(words -> words)
                     .toList();
             var log = folder.resolve(program + ".log");

@@ -2,7 +2,6 @@
 package org.rqlite.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.rqlite.testkit.Eventually;
+import org.rqlite.testkit.Prerequisites;
 
 /// A `strace` attached to a running node: it counts system calls, or makes them fail.
 public final class Strace implements AutoCloseable {
@@ -26,9 +26,7 @@ public final class Strace implements AutoCloseable {
 
     /// Skips the calling test where there is no `strace`; fails it where `CI` is set, since there it must be.
     public static void require() {
-        if (System.getenv("CI") == null)
-            assumeThat(runs()).as("strace is installed").isTrue();
-        assertThat(runs()).as("strace is installed").isTrue();
+        Prerequisites.program("strace");
     }
 
     /// Attaches to all threads of a process, and returns once that is done.
@@ -68,17 +66,6 @@ public final class Strace implements AutoCloseable {
             assertThat(process.waitFor(20, TimeUnit.SECONDS)).isTrue();
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-        }
-    }
-
-    private static boolean runs() {
-        try {
-            return new ProcessBuilder("strace", "-V").start().waitFor(10, TimeUnit.SECONDS);
-        } catch (IOException _) {
-            return false;
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            return false;
         }
     }
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.disco.consul;
 
-import org.rqlite.testkit.Authority;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -22,6 +21,7 @@ import org.rqlite.api.disco.RegistryDiscovery;
 import org.rqlite.api.disco.RegistryDiscovery.Hold;
 import org.rqlite.disco.testkit.ConsulServer;
 import org.rqlite.disco.testkit.FirstAnswer;
+import org.rqlite.testkit.Authority;
 
 /// A real Consul that takes clients with a certificate of its own authority only.
 @Tag("long")

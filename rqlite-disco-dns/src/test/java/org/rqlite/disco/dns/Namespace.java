@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.disco.dns;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -12,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.rqlite.disco.testkit.Background;
+import org.rqlite.testkit.Prerequisites;
 
 /// A network and a file system view of their own, so that the system's resolver has the test's `resolv.conf` and hosts
 /// file, and port 53 is free. Needs root and util-linux; ends with the process that holds it.
@@ -24,11 +22,10 @@ final class Namespace implements AutoCloseable {
 
     /// Skips the calling test where namespaces may not be made; fails it where `CI` is set.
     static void require() {
-        var refused = succeeds("unshare", "--mount", "--net", "ip", "link", "set", "lo", "up")
-                ? ""
-                : "needs root, unshare and ip";
-        if (System.getenv("CI") == null) assumeThat(refused).isEmpty();
-        assertThat(refused).isEmpty();
+        Prerequisites.program("ip");
+        Prerequisites.require(
+                succeeds("unshare", "--mount", "--net", "ip", "link", "set", "lo", "up"),
+                "network namespaces may not be made: run the tests as root");
     }
 
     private static boolean succeeds(String... command) {

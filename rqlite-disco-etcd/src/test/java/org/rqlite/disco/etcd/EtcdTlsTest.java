@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.disco.etcd;
 
-import org.rqlite.testkit.Authority;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -22,6 +21,7 @@ import org.rqlite.api.disco.RegistryDiscovery;
 import org.rqlite.api.disco.RegistryDiscovery.Hold;
 import org.rqlite.disco.testkit.EtcdServer;
 import org.rqlite.disco.testkit.FirstAnswer;
+import org.rqlite.testkit.Authority;
 import org.rqlite.testkit.Elapsed;
 
 /// A real etcd that takes clients with a certificate of its own authority only.

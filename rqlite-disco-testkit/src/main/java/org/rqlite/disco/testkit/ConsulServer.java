@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.disco.testkit;
 
-import org.rqlite.testkit.Authority;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URLEncoder;
@@ -14,6 +13,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.rqlite.disco.testkit.RealServers.Kind;
+import org.rqlite.testkit.Authority;
 
 /// Consul 1.8 or later as a server of its own: how it is started, and its keys through its HTTP API.
 ///

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.rqlite.testkit.Prerequisites;
 
 /// A DNS server of one of two kinds, which serves one zone.
 public final class DnsServer implements AutoCloseable {
@@ -60,7 +61,7 @@ public final class DnsServer implements AutoCloseable {
     public static DnsServer start(Kind kind, List<String> prefix, String address, int port, Path folder, Zone zone) {
         try {
             Files.createDirectories(folder);
-            var program = RealServers.ofThisMachine().program(kind.program).toString();
+            var program = Prerequisites.program(kind.program).toString();
             var command = new ArrayList<>(prefix);
             switch (kind) {
                 case DNSMASQ -> {

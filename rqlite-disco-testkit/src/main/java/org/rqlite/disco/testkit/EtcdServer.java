@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.disco.testkit;
 
-import org.rqlite.testkit.Authority;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.rqlite.disco.testkit.RealServers.Kind;
+import org.rqlite.testkit.Authority;
 
 /// etcd 3.4 or later: how it is started, and its keys through its JSON gateway.
 ///

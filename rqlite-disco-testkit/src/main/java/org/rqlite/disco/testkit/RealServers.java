@@ -6,17 +6,15 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 import org.opentest4j.TestAbortedException;
+import org.rqlite.testkit.Prerequisites;
 
 /// Decides by which means a machine runs real servers.
 ///
 /// As a binary, or as a container from an image that `.ci/test-images` makes. Where one is missing its tests are
-/// skipped; with `CI` set, or `REQUIRE_REAL_SERVERS=1`, they fail. `REAL_SERVERS=binary` says that this machine can run
+/// skipped; with `CI` set they fail. `REAL_SERVERS=binary` says that this machine can run
 /// no containers: their tests are skipped then, and the same ones with binaries remain.
 public final class RealServers {
     private static final String IMAGES = "rqlite-test/";
@@ -50,18 +48,18 @@ public final class RealServers {
     /// @return the server, which the caller closes
     public RealServer start(Kind kind, ServerCommand command) {
         return switch (kind) {
-            case BINARY -> BinaryServer.start(program(command.name()), command, folder(command));
+            case BINARY -> BinaryServer.start(Prerequisites.program(command.name()), command, folder(command));
             case CONTAINER -> ContainerServer.start(image(command.name()), command, folder(command));
         };
     }
 
     private String image(String name) {
         if ("binary".equals(environment.get("REAL_SERVERS"))) {
-            throw new TestAbortedException("REAL_SERVERS=binary: no containers");
+            throw new TestAbortedException("REAL_SERVERS=binary leaves containers out: unset it where Docker runs");
         }
         var image = IMAGES + name;
         if (inEngine(image)) return image;
-        throw missing("no image " + image + " in a Docker engine: .ci/test-images makes it");
+        throw Prerequisites.missing("the Docker image " + image + " is missing: start Docker and run .ci/test-images");
     }
 
     /// Asks by the command, since Testcontainers would look for its own images in a registry.
@@ -79,32 +77,6 @@ public final class RealServers {
         } catch (InterruptedException e) {
             throw new AssertionError(e);
         }
-    }
-
-    /// Where a program is; skips or fails the test if it is nowhere.
-    ///
-    /// @param name of its file
-    /// @return the file
-    public Path program(String name) {
-        var binary = binary(name);
-        if (binary.isPresent()) return binary.get();
-        throw missing("no binary " + name + " on the PATH nor in RQLITE_TEST_SERVERS: .ci/run installs it");
-    }
-
-    private RuntimeException missing(String what) {
-        if (environment.containsKey("CI") || "1".equals(environment.get("REQUIRE_REAL_SERVERS"))) {
-            throw new AssertionError(what);
-        }
-        return new TestAbortedException(what);
-    }
-
-    private Optional<Path> binary(String name) {
-        var folders = environment.getOrDefault("RQLITE_TEST_SERVERS", "") + ":" + environment.getOrDefault("PATH", "");
-        return Arrays.stream(folders.split(Pattern.quote(":")))
-                .filter(folder -> !folder.isEmpty())
-                .map(folder -> Path.of(folder, name))
-                .filter(Files::isExecutable)
-                .findFirst();
     }
 
     private static Path folder(ServerCommand command) {

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.disco.testkit;
 
-import static org.assertj.core.api.Assumptions.assumeThat;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -12,6 +10,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.rqlite.testkit.Prerequisites;
 
 /// A proxy that can swallow what the server answers: the request arrives, its outcome stays unknown.
 public final class TcpProxy implements AutoCloseable {
@@ -40,9 +39,8 @@ public final class TcpProxy implements AutoCloseable {
     public static TcpProxy startOnIpv6(int target) {
         try {
             return start(new InetSocketAddress(InetAddress.ofLiteral("::1"), 0), target);
-        } catch (UncheckedIOException e) {
-            if (System.getenv("CI") == null) assumeThat(e).as("IPv6").isNull();
-            throw e;
+        } catch (UncheckedIOException _) {
+            throw Prerequisites.missing("the address ::1 cannot be used: enable IPv6");
         }
     }
 

@@ -164,8 +164,10 @@ class TimeFunctionsPropertyTest {
     /// The local time zone of a node is UTC: with a process in UTC, SQLite's own functions say the same.
     @Seeds(25)
     void zonesAreUtcEverywhere(RandomGenerator random) {
-        assumeTrue(sqlite.value("datetime('2024-01-01', 'localtime') || datetime('2024-07-01', 'localtime')")
-                .equals(new Value.Text("2024-01-01 00:00:002024-07-01 00:00:00")));
+        assumeTrue(
+                sqlite.value("datetime('2024-01-01', 'localtime') || datetime('2024-07-01', 'localtime')")
+                        .equals(new Value.Text("2024-01-01 00:00:002024-07-01 00:00:00")),
+                "the time zone is not UTC: set TZ=UTC");
         functions.begin(1_700_000_000_123L);
         for (var i = 0; i < 100; i++) {
             var call = call(random, random.nextBoolean() ? ZONES : MODIFIERS, ZONES);

@@ -8,9 +8,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
-import org.rqlite.disco.testkit.RealServers;
 import org.rqlite.testkit.Eventually;
 import org.rqlite.testkit.Ports;
+import org.rqlite.testkit.Prerequisites;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.core.exception.SdkException;
@@ -43,7 +43,7 @@ public record Minio(Process process, int port, S3Client client) implements AutoC
         var port = Ports.free();
         var log = home.resolve("minio.log");
         var builder = new ProcessBuilder(
-                        RealServers.ofThisMachine().program("minio").toString(),
+                        Prerequisites.program("minio").toString(),
                         "server",
                         "--quiet",
                         "--address",

@@ -11,9 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.rqlite.disco.testkit.Background;
-import org.rqlite.disco.testkit.RealServers;
 import org.rqlite.it.fault.Command;
 import org.rqlite.it.fault.NetworkNamespaces;
+import org.rqlite.testkit.Prerequisites;
 
 /// A Docker engine of this test's own: it shares no image, container or network with the machine's. Needs root and the
 /// program of Debian's package `docker.io`.
@@ -33,7 +33,7 @@ final class ContainerEngine implements AutoCloseable {
         this.folder = folder;
     }
 
-    /// Starts it; skips or fails the test where that cannot be, as [RealServers] has it.
+    /// Starts it; skips or fails the test where that cannot be, as [Prerequisites] does.
     ///
     /// @param folder for all its files; its path must be short, for it holds sockets
     static ContainerEngine start(Path folder) throws IOException {
@@ -46,8 +46,8 @@ final class ContainerEngine implements AutoCloseable {
     }
 
     private static ContainerEngine start(Path folder, String before, String... options) throws IOException {
-        var program = RealServers.ofThisMachine().program("dockerd").toString();
-        var docker = RealServers.ofThisMachine().program("docker").toString();
+        var program = Prerequisites.program("dockerd").toString();
+        var docker = Prerequisites.program("docker").toString();
         NetworkNamespaces.require(); // what those need, this needs, too
         var settings = Files.writeString(folder.resolve("daemon.json"), "{}");
         var data = Files.createDirectory(folder.resolve("data"));
@@ -104,7 +104,7 @@ final class ContainerEngine implements AutoCloseable {
 
     /// Runs Compose, which must succeed.
     void compose(Path file, String... arguments) {
-        var program = RealServers.ofThisMachine().program("docker-compose").toString();
+        var program = Prerequisites.program("docker-compose").toString();
         var words = new ArrayList<>(List.of(program, "--file", file.toString()));
         words.addAll(List.of(arguments));
         var environment = Map.of("DOCKER_HOST", host(folder), "DOCKER_BUILDKIT", "0", "COMPOSE_DOCKER_CLI_BUILD", "0");

@@ -13,8 +13,8 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.rqlite.disco.testkit.RealServers;
 import org.rqlite.it.fault.Command;
+import org.rqlite.testkit.Prerequisites;
 
 /// The files of a small Debian that can boot, made of its packages once a build.
 public final class DebianArchive {
@@ -38,7 +38,7 @@ public final class DebianArchive {
     }
 
     private static void make(String release, Path archive) throws IOException {
-        var program = RealServers.ofThisMachine().program("mmdebstrap").toString();
+        var program = Prerequisites.program("mmdebstrap").toString();
         var part = Path.of(archive + ".part"); // not to be taken for whole
         var ended = Command.ended(
                 LONGEST,

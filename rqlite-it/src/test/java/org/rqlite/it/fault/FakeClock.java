@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.it.fault;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -13,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.rqlite.testkit.Prerequisites;
 
 /// The wall clock of one process, which may be wrong and may jump; its monotonic clock stays right, as on a real
 /// machine. Needs `libfaketime`, which stands between the process and the C library.
@@ -32,9 +30,7 @@ public final class FakeClock {
 
     /// Skips the calling test where there is no `libfaketime`; fails it where `CI` is set, since there it must be.
     public static void require() {
-        if (System.getenv("CI") == null)
-            assumeThat(library()).as("libfaketime is installed").isPresent();
-        assertThat(library()).as("libfaketime is installed").isPresent();
+        Prerequisites.require(library().isPresent(), "libfaketime is missing: install the package libfaketime");
     }
 
     private static Optional<Path> library() {

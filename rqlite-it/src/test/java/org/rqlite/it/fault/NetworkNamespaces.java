@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.it.fault;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -16,6 +13,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.rqlite.testkit.Lane;
+import org.rqlite.testkit.Prerequisites;
 
 /// A host of its own for each node, on one bridge: network namespaces of the kernel, so that packets are lost and not
 /// bytes. Needs root and `ip`.
@@ -48,10 +46,12 @@ public final class NetworkNamespaces implements Network {
 
     /// Skips the calling test where namespaces may not be made; fails it where `CI` is set, since there they must be.
     public static void require() {
-        var refused = refusal();
-        if (System.getenv("CI") == null)
-            assumeThat(refused).as("network namespaces").isEmpty();
-        assertThat(refused).as("network namespaces").isEmpty();
+        Prerequisites.program("ip");
+        var name = "rq-probe-" + ThreadLocalRandom.current().nextInt(10_000);
+        Prerequisites.require(
+                Command.tried("ip netns add " + name).isEmpty(),
+                "network namespaces may not be made: run the tests as root");
+        Command.run("ip netns del " + name);
     }
 
     /// Done once, when this class is used first: the lane is this process's, so what is in it is nobody's.
@@ -63,16 +63,6 @@ public final class NetworkNamespaces implements Network {
 
     private static String lane(int number) {
         return HexFormat.of().withUpperCase().toHexDigits(number + (Lane.number() << 16), 5);
-    }
-
-    private static String refusal() {
-        var name = "rq-probe-" + ThreadLocalRandom.current().nextInt(10_000);
-        try {
-            var refused = Command.tried("ip netns add " + name);
-            return refused.isEmpty() ? Command.tried("ip netns del " + name) : refused;
-        } catch (UncheckedIOException e) {
-            return "no ip: " + e.getMessage();
-        }
     }
 
     /// Makes bridge and namespaces, with IPv4 addresses.

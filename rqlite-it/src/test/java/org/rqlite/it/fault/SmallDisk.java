@@ -1,14 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.it.fault;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import org.rqlite.testkit.Prerequisites;
 
 /// A disk in memory, small enough to be filled. Needs root.
 public final class SmallDisk implements AutoCloseable {
@@ -24,19 +22,17 @@ public final class SmallDisk implements AutoCloseable {
     ///
     /// @param folder to try it in
     public static void require(Path folder) {
-        var refused = refusal(folder);
-        if (System.getenv("CI") == null)
-            assumeThat(refused).as("may mount a tmpfs").isEmpty();
-        assertThat(refused).as("may mount a tmpfs").isEmpty();
+        Prerequisites.require(mayMount(folder), "no tmpfs may be mounted: run the tests as root");
     }
 
-    private static String refusal(Path folder) {
+    /// Whether this user may mount a disk below a folder.
+    public static boolean mayMount(Path folder) {
         try {
             var probe = Files.createTempDirectory(folder, "disk");
             var refused = Command.tried("mount -t tmpfs -o size=1m tmpfs " + probe);
             if (refused.isEmpty()) Command.run("umount " + probe);
             Files.delete(probe);
-            return refused;
+            return refused.isEmpty();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -14,9 +14,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import org.rqlite.disco.testkit.DnsServer;
-import org.rqlite.disco.testkit.RealServers;
 import org.rqlite.disco.testkit.Zone;
 import org.rqlite.it.fault.NetworkNamespaces;
+import org.rqlite.testkit.Prerequisites;
 
 /// The pods of the StatefulSet and the records of its headless service, without a Kubernetes: each pod is a host on a
 /// network, a DNS server has their addresses.
@@ -49,7 +49,7 @@ final class SimulatedSet implements AutoCloseable {
     /// @param most how many pods there may be
     static SimulatedSet create(Path folder, int most) throws IOException {
         NetworkNamespaces.require();
-        RealServers.ofThisMachine().program("dnsmasq");
+        Prerequisites.program("dnsmasq");
         var arguments = Manifest.container().at("args").words();
         return new SimulatedSet(folder, NetworkNamespaces.start(most), Manifest.statefulSet(), arguments);
     }

@@ -16,8 +16,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.rqlite.disco.testkit.RealServers;
 import org.rqlite.it.fault.Command;
+import org.rqlite.testkit.Prerequisites;
 
 /// The unit for systemd, as systemd itself reads it.
 class ServiceUnitTest {
@@ -92,7 +92,7 @@ class ServiceUnitTest {
     private Command.Ended analyzed(String unit, String verb, String... options) throws IOException {
         assertThat(unit).contains("ExecStart=" + PROGRAM + " ");
         var file = Files.writeString(temp.resolve("rqlited.service"), unit.replace(PROGRAM, "/bin/sh"));
-        var program = RealServers.ofThisMachine().program("systemd-analyze").toString();
+        var program = Prerequisites.program("systemd-analyze").toString();
         var words = new ArrayList<>(List.of(program, verb));
         words.addAll(List.of(options));
         words.add(file.toString());

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.store.peer;
 
-import static org.assertj.core.api.Assumptions.assumeThat;
-
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -25,6 +23,7 @@ import org.rqlite.api.Served;
 import org.rqlite.engine.log.ReplicatedRecord.Member;
 import org.rqlite.security.PeerSecurity;
 import org.rqlite.store.disk.HeldSnapshot;
+import org.rqlite.testkit.Prerequisites;
 
 /// A node's port with nothing behind it but what a test sets: the real service on a real server.
 public final class PeerNode implements AutoCloseable {
@@ -91,9 +90,8 @@ public final class PeerNode implements AutoCloseable {
     static PeerNode startOnIpv6() throws IOException {
         try {
             return new PeerNode(PeerLimits.DEFAULT, new InetSocketAddress(InetAddress.ofLiteral("::1"), 0));
-        } catch (IOException e) {
-            if (System.getenv("CI") == null) assumeThat(e).as("IPv6").isNull();
-            throw e;
+        } catch (IOException _) {
+            throw Prerequisites.missing("the address ::1 cannot be used: enable IPv6");
         }
     }
 
