@@ -21,7 +21,7 @@ class ClusterFormsIT {
     @TempDir
     Path home;
 
-    private List<FormingNode> three;
+    private List<TestNode> three;
 
     /// The forms of `-join` (A10).
     enum Form {
@@ -29,7 +29,7 @@ class ClusterFormsIT {
         HTTP_URL,
         HTTP_BARE;
 
-        private String target(FormingNode node) {
+        private String target(TestNode node) {
             return switch (this) {
                 case NODE_TO_NODE -> node.raft();
                 case HTTP_URL -> "http://" + node.api();
@@ -37,7 +37,7 @@ class ClusterFormsIT {
             };
         }
 
-        private String[] flags(List<FormingNode> nodes) {
+        private String[] flags(List<TestNode> nodes) {
             var list = nodes.stream().map(this::target).collect(Collectors.joining(","));
             return new String[] {"-bootstrap-expect", Integer.toString(nodes.size()), "-join", list};
         }
@@ -45,12 +45,12 @@ class ClusterFormsIT {
 
     @BeforeEach
     void place() {
-        three = FormingNode.three(home);
+        three = TestNode.three(home);
     }
 
     @AfterEach
     void stop() {
-        three.forEach(FormingNode::close);
+        three.forEach(TestNode::close);
     }
 
     @ParameterizedTest
@@ -58,7 +58,7 @@ class ClusterFormsIT {
     void threeNodesFormFromOneCommandLineA10(Form form) {
         form(form.flags(three));
 
-        assertThat(three.get(0).get("/nodes"))
+        assertThat(three.get(0).client().body("/nodes"))
                 .contains("\"1\":{", "\"2\":{", "\"3\":{")
                 .doesNotContain("\"reachable\":false");
         for (var node : three) {
@@ -70,31 +70,31 @@ class ClusterFormsIT {
 
     @Test
     void nodesJoinOneThatStartedAlone() {
-        three.getFirst().launch().awaitReady();
+        three.getFirst().start();
 
         for (var node : three.subList(1, 3)) {
-            node.launch("-join", "http://" + three.getFirst().api())
+            node.launchWith("-join", "http://" + three.getFirst().api())
                     .awaitReady()
                     .awaitLog(
                             "successfully joined cluster at " + three.getFirst().raft());
         }
 
-        assertThat(three.getLast().get("/nodes")).contains("\"1\":{", "\"2\":{", "\"3\":{");
+        assertThat(three.getLast().client().body("/nodes")).contains("\"1\":{", "\"2\":{", "\"3\":{");
         assertThat(three.getFirst().log()).contains("bootstrapping single new node");
     }
 
     @Test
     void httpAnswersWhileTheNodeWaitsForOthersAndSaysForWhom() {
-        var node = three.getFirst().launch(Form.NODE_TO_NODE.flags(three));
-        Eventually.await(Duration.ofSeconds(30), node::log, () -> node.status("/readyz?noleader") == 200);
+        var node = three.getFirst().launchWith(Form.NODE_TO_NODE.flags(three));
+        Eventually.await(Duration.ofSeconds(30), node::log, () -> node.client().status("/readyz?noleader") == 200);
         node.awaitLog("failed to notify all targets: [");
 
-        assertThat(node.status("/readyz")).isEqualTo(503);
-        assertThat(node.get("/readyz"))
+        assertThat(node.client().status("/readyz")).isEqualTo(503);
+        assertThat(node.client().body("/readyz"))
                 .startsWith("[+]node ok\n[+]leader does not exist\n")
                 .contains("of 3");
-        assertThat(node.get("/nodes")).isEqualTo("{}");
-        var written = node.post("/db/execute", "[\"CREATE TABLE t (a INTEGER)\"]");
+        assertThat(node.client().body("/nodes")).isEqualTo("{}");
+        var written = node.client().send("/db/execute", "[\"CREATE TABLE t (a INTEGER)\"]");
         assertThat(written.statusCode()).isEqualTo(503);
         assertThat(written.body()).isEqualTo("leader not found\n");
         assertThat(node.log()).doesNotContain("node HTTP API available");
@@ -106,7 +106,7 @@ class ClusterFormsIT {
     @Test
     void givesUpWhenTheTimeIsOver() {
         var node = three.getFirst();
-        node.launch(
+        node.launchWith(
                 Stream.concat(Stream.of(Form.NODE_TO_NODE.flags(three)), Stream.of("-bootstrap-expect-timeout", "2s"))
                         .toArray(String[]::new));
 
@@ -115,7 +115,7 @@ class ClusterFormsIT {
     }
 
     private void form(String... flags) {
-        three.forEach(node -> node.launch(flags));
-        three.forEach(FormingNode::awaitReady);
+        three.forEach(node -> node.launchWith(flags));
+        three.forEach(TestNode::awaitReady);
     }
 }

@@ -12,48 +12,50 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Each mistake that people make with clusters has a line in the log that says what is wrong and what to do.
 class ClusterMistakesIT {
+    private static final String DIFFERS = "node %d at %s is started with -bootstrap-expect=%d, this node with"
+            + " -bootstrap-expect=%d: start all with the same value";
+
     @TempDir
     Path home;
 
-    private List<FormingNode> three;
+    private List<TestNode> three;
 
     @BeforeEach
     void place() {
-        three = FormingNode.three(home);
+        three = TestNode.three(home);
     }
 
     @AfterEach
     void stop() {
-        three.forEach(FormingNode::close);
+        three.forEach(TestNode::close);
     }
 
     @Test
     void onlyThisNodeInTheList() {
         var node = three.getFirst();
 
-        node.launch("-bootstrap-expect", "3", "-join", node.raft())
+        node.launchWith("-bootstrap-expect", "3", "-join", node.raft())
                 .awaitLog("-join names only this node, [" + node.raft() + "]: it tells nobody of itself");
     }
 
     @Test
     void noListAtAllFoundsNoClusterOfOne() {
-        var node = three.getFirst().launch("-bootstrap-expect", "3");
+        var node = three.getFirst().launchWith("-bootstrap-expect", "3");
 
         assertThat(node.awaitExit()).isEqualTo(1);
         assertThat(node.log())
                 .contains("clustering failure: -bootstrap-expect 3 without -join or -disco-mode would make a cluster of"
                         + " this node alone: give every node the same -join list of all 3, or leave the flag out");
-        node.launch().awaitReady(); // nothing was founded, and so it still can be
+        node.launchWith().awaitReady(); // nothing was founded, and so it still can be
     }
 
     @Test
     void twoFoundersWithOneId() {
-        try (var twin = new FormingNode("1", home.resolve("twin"))) {
-            assertThat(twin.data().getParent().toFile().mkdirs()).isTrue();
+        try (var twin = new TestNode("1", home.resolve("twin"))) {
             var list = three.getFirst().raft() + "," + twin.raft();
-            three.getFirst().launch("-bootstrap-expect", "2", "-join", list);
+            three.getFirst().launchWith("-bootstrap-expect", "2", "-join", list);
 
-            twin.launch("-bootstrap-expect", "2", "-join", list)
+            twin.launchWith("-bootstrap-expect", "2", "-join", list)
                     .awaitLog("node id 1 is also the id of the node at "
                             + three.getFirst().raft() + ": give each node an own -node-id");
         }
@@ -62,26 +64,26 @@ class ClusterMistakesIT {
     @Test
     void anAddressThatResolvesToNothing() {
         three.getFirst()
-                .launch("-bootstrap-expect", "2", "-join", "no-such-host.invalid:4002")
+                .launchWith("-bootstrap-expect", "2", "-join", "no-such-host.invalid:4002")
                 .awaitLog("cannot resolve no-such-host.invalid: no such host, check the name and this machine's DNS");
     }
 
     @Test
     void aNodeToNodePortWrittenAsAUrl() {
-        var founder = three.getFirst().launch().awaitReady();
+        var founder = three.getFirst().start();
 
         three.get(1)
-                .launch("-join", "http://" + founder.raft())
+                .launchWith("-join", "http://" + founder.raft())
                 .awaitLog("http://" + founder.raft() + " is a node-to-node port and no HTTP API: write it as "
                         + founder.raft() + ", or name the HTTP port");
     }
 
     @Test
     void anHttpPortWrittenAsANodeToNodePortWorksAndIsNoted() {
-        var founder = three.getFirst().launch().awaitReady();
+        var founder = three.getFirst().start();
 
         three.get(1)
-                .launch("-join", founder.api())
+                .launchWith("-join", founder.api())
                 .awaitReady()
                 .awaitLog(founder.api() + " is the HTTP API of the node at " + founder.raft());
         founder.awaitLog("node with ID 2, at " + three.get(1).raft() + ", joined successfully as voter, voters=[1 2]");
@@ -89,11 +91,11 @@ class ClusterMistakesIT {
 
     @Test
     void theOnlyNodeOfAClusterJoinsNoOther() {
-        three.getFirst().launch().awaitReady();
+        three.getFirst().start();
         var node = three.get(1);
-        node.launch().awaitReady().terminate();
+        node.start().terminate();
 
-        node.launch("-join", three.getFirst().raft());
+        node.launchWith("-join", three.getFirst().raft());
 
         assertThat(node.awaitExit()).isEqualTo(1);
         assertThat(node.log())
@@ -103,7 +105,7 @@ class ClusterMistakesIT {
 
     @Test
     void aLearnerWithNobodyToLearnFrom() {
-        var node = three.getFirst().launch("-raft-non-voter");
+        var node = three.getFirst().launchWith("-raft-non-voter");
 
         assertThat(node.awaitExit()).isEqualTo(1);
         assertThat(node.log())
@@ -113,7 +115,8 @@ class ClusterMistakesIT {
 
     @Test
     void nobodyToJoin() {
-        var node = three.getFirst().launch("-join", three.get(1).raft(), "-join-attempts", "2", "-join-interval", "1s");
+        var node = three.getFirst()
+                .launchWith("-join", three.get(1).raft(), "-join-attempts", "2", "-join-interval", "1s");
 
         assertThat(node.awaitExit()).isEqualTo(1);
         assertThat(node.log())
@@ -125,41 +128,44 @@ class ClusterMistakesIT {
     @Test
     void differingNumbersOfFounders() {
         var list = three.getFirst().raft() + "," + three.get(1).raft();
-        three.get(0).launch("-bootstrap-expect", "3", "-join", list);
+        three.get(0).launchWith("-bootstrap-expect", "3", "-join", list);
 
-        three.get(1).launch("-bootstrap-expect", "2", "-join", list);
+        three.get(1).launchWith("-bootstrap-expect", "2", "-join", list);
 
-        three.get(1).awaitLog("bootstrap-expect");
-        three.get(0).awaitLog("bootstrap-expect");
+        three.get(1).awaitLog(DIFFERS.formatted(1, three.get(0).raft(), 3, 2));
+        three.get(0).awaitLog(DIFFERS.formatted(2, three.get(1).raft(), 2, 3));
     }
 
     @Test
     void differingForeignKeys() {
-        var founder = three.getFirst().launch("-fk").awaitReady();
+        var founder = three.getFirst().launchWith("-fk").awaitReady();
 
-        three.get(1).launch("-join", founder.raft()).awaitLog("-fk");
+        three.get(1)
+                .launchWith("-join", founder.raft())
+                .awaitLog("the cluster has -fk=true, node 2 is started with -fk=false: start it with -fk=true");
     }
 
     @Test
     void aNodeIdThatIsTaken() {
-        var founder = three.getFirst().launch().awaitReady();
-        try (var twin = new FormingNode("1", home.resolve("twin"))) {
-            assertThat(twin.data().getParent().toFile().mkdirs()).isTrue();
+        var founder = three.getFirst().start();
+        try (var twin = new TestNode("1", home.resolve("twin"))) {
 
-            twin.launch("-join", founder.raft()).awaitLog("failed to join via node at " + founder.raft() + ": ");
+            twin.launchWith("-join", founder.raft()).awaitLog("failed to join via node at " + founder.raft() + ": ");
 
-            assertThat(twin.log()).contains("node id");
+            assertThat(twin.log()).contains("node id 1 is also the id of the node at " + founder.raft());
         }
     }
 
     @Test
     void aMemberOfAnotherCluster() {
-        var founder = three.getFirst().launch().awaitReady();
-        var other = three.get(1).launch().awaitReady();
-        three.get(2).launch("-join", other.raft()).awaitReady();
+        var founder = three.getFirst().start();
+        var other = three.get(1).start();
+        three.get(2).launchWith("-join", other.raft()).awaitReady();
         three.get(2).terminate();
 
-        three.get(2).launch("-join", founder.raft()).awaitLog("failed to join via node at " + founder.raft() + ": ");
-        assertThat(three.get(2).log()).contains("another cluster");
+        three.get(2)
+                .launchWith("-join", founder.raft())
+                .awaitLog("failed to join via node at " + founder.raft() + ": ");
+        assertThat(three.get(2).log()).contains("already member of another cluster: this node belongs to ");
     }
 }

@@ -189,8 +189,9 @@ class CommandLineIT {
                     .doesNotExist();
             assertThat(node.terminate()).isZero();
 
-            assertThat(node.log().lines()).allSatisfy(line -> assertThat(line).matches(LINE));
-            assertThat(node.log().lines().map(line -> line.replaceFirst("] \\S+ \\S+ ", "] ")))
+            assertThat(node.logWithCommandLines().lines())
+                    .allSatisfy(line -> assertThat(line).matches(LINE));
+            assertThat(node.logWithCommandLines().lines().map(line -> line.replaceFirst("] \\S+ \\S+ ", "] ")))
                     .anyMatch(line -> line.startsWith("[rqlited] rqlited starting, version "))
                     .anyMatch(line -> line.startsWith("[rqlited] launch command: rqlited -node-id n1 "))
                     .contains(
@@ -208,7 +209,7 @@ class CommandLineIT {
         try (var node = new TestNode(temp.resolve("data"), "-log-format", "json").start()) {
             assertThat(node.terminate()).isZero();
 
-            assertThat(node.log().lines())
+            assertThat(node.logWithCommandLines().lines())
                     .isNotEmpty()
                     .allSatisfy(line -> assertThat(line)
                             .startsWith("{\"time\":\"")

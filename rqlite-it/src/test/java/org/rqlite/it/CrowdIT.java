@@ -41,7 +41,7 @@ class CrowdIT {
     void servesOthersWhileTenThousandAreIdleAndTwoThousandSlow() throws Exception {
         try (var node = new TestNode(temp.resolve("data")).start("-Xmx160m");
                 var executor = Executors.newVirtualThreadPerTaskExecutor()) {
-            node.client().execute("CREATE TABLE t (id INTEGER PRIMARY KEY)");
+            node.execute("CREATE TABLE t (id INTEGER PRIMARY KEY)");
             var sql = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < " + ROWS
                     + ") SELECT hex(zeroblob(50000)) FROM n";
             var bites = executor.submit(() -> takeInBites(node.client().stream(sql)));
@@ -81,7 +81,7 @@ class CrowdIT {
         for (var i = 0; i < SERVED; i++) {
             var begun = System.nanoTime();
 
-            node.client().execute("INSERT INTO t DEFAULT VALUES");
+            node.execute("INSERT INTO t DEFAULT VALUES");
 
             assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(SERVED_WITHIN);
         }

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.rqlite.it.cluster.SqlClient;
 import org.rqlite.testkit.Eventually;
 import org.rqlite.testkit.Ports;
 
@@ -258,7 +259,7 @@ class DistributionIT {
                         scratch.resolve("data").toString())
                 .start();
         try {
-            var client = new NodeClient(port);
+            var client = SqlClient.of("127.0.0.1:" + port);
             Eventually.await(
                     Duration.ofSeconds(60), distribution::toString, () -> !process.isAlive() || client.ready());
             process.destroy();

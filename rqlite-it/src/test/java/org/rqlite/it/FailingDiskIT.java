@@ -21,20 +21,20 @@ class FailingDiskIT {
     void endsItselfAndKeepsWhatItAcknowledgedA14(String fault) {
         Strace.require();
         try (var node = new TestNode(temp.resolve("data")).start()) {
-            node.client().execute("CREATE TABLE t (a INTEGER)");
-            for (var n = 0; n < 20; n++) node.client().execute("INSERT INTO t VALUES (1)");
+            node.execute("CREATE TABLE t (a INTEGER)");
+            for (var n = 0; n < 20; n++) node.execute("INSERT INTO t VALUES (1)");
 
             try (var _ = Strace.attach(node.pid(), temp, "inject=" + fault)) {
                 // the log may have it, the database may not: unknown, but never acknowledged
-                assertThat(node.client().write("[\"INSERT INTO t VALUES (100)\"]"))
-                        .isEqualTo(NodeClient.Outcome.UNKNOWN);
+                assertThat(node.client().write("INSERT INTO t VALUES (100)").isGood())
+                        .isFalse();
                 assertThat(node.awaitExit()).as(node.log()).isNotZero();
             }
 
             node.start();
             assertThat(node.client().query("SELECT sum(a) FROM t"))
                     .isIn(List.of(List.of("20")), List.of(List.of("120")));
-            assertThat(node.client().query("PRAGMA quick_check")).isEqualTo(List.of(List.of("\"ok\"")));
+            assertThat(node.client().query("PRAGMA quick_check")).isEqualTo(List.of(List.of("ok")));
         }
     }
 }

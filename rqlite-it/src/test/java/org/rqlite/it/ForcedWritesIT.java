@@ -22,10 +22,10 @@ class ForcedWritesIT {
     void forcesAtLeastOnceForEachAcknowledgedWriteOfOneClientS13() {
         Strace.require();
         try (var node = new TestNode(temp.resolve("data")).start()) {
-            node.client().execute("CREATE TABLE t (a INTEGER)");
+            node.execute("CREATE TABLE t (a INTEGER)");
             var strace = Strace.attach(node.pid(), temp, "trace=fdatasync,fsync");
 
-            for (var n = 0; n < WRITES; n++) node.client().execute("INSERT INTO t VALUES (" + n + ")");
+            for (var n = 0; n < WRITES; n++) node.execute("INSERT INTO t VALUES (" + n + ")");
 
             var forced = FORCED.matcher(strace.detach()).results().count();
             System.out.printf("forced writes: acknowledged=%d forced=%d%n", WRITES, forced);

@@ -42,9 +42,9 @@ class FullDiskIT {
         var insert = "[\"INSERT INTO t VALUES (%d, " + filling.replace("LONG", "x".repeat(300_000)) + ")\"]";
         var ballast = Files.write(disk.folder().resolve("ballast"), new byte[BALLAST_BYTES]);
         try (var node = new TestNode(disk.folder().resolve("data"), "-disk-reserve", "0").start()) {
-            node.client().execute("CREATE TABLE t (n INTEGER PRIMARY KEY, filling)");
+            node.execute("CREATE TABLE t (n INTEGER PRIMARY KEY, filling)");
             var acknowledged = 0;
-            while (node.client().write(insert.formatted(acknowledged)) == NodeClient.Outcome.ACKNOWLEDGED) {
+            while (node.client().write(insert.formatted(acknowledged), false).isGood()) {
                 acknowledged++;
             }
             assertThat(acknowledged).isPositive();
@@ -55,7 +55,7 @@ class FullDiskIT {
             node.start();
             var found = node.client().query("SELECT count(*) FROM t WHERE n < " + acknowledged);
             assertThat(found).isEqualTo(List.of(List.of("" + acknowledged)));
-            node.client().execute("INSERT INTO t VALUES (-1, 'room again')");
+            node.execute("INSERT INTO t VALUES (-1, 'room again')");
             assertThat(node.terminate()).as(node.log()).isZero();
         }
     }

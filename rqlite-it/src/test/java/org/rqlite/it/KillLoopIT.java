@@ -37,7 +37,7 @@ class KillLoopIT {
         // a snapshot every few dozen entries, and the log purged behind it
         var flags = new String[] {"-raft-snap", "32", "-raft-snap-int", "20ms", "-raft-snap-wal-size", "131072"};
         try (var node = new TestNode(temp.resolve("data"), flags).start()) {
-            node.client().execute(Writers.TABLE);
+            node.execute(Writers.TABLE);
             for (var round = 1; round <= kills; round++) {
                 killAndCheck(node, round, random, "-Drqlite.seed=" + seed + " kill " + round);
             }
@@ -60,13 +60,13 @@ class KillLoopIT {
         var writers = Writers.start(node.client(), round, WRITERS);
         Eventually.pause(Duration.ofMillis(20 + random.nextInt(400)));
         if (random.nextBoolean()) Eventually.closelyWithin(Duration.ofMillis(500), () -> Files.exists(intent));
-        node.kill();
+        node.crash();
         if (Files.exists(intent)) withinSnapshot++;
         writers.join();
         if (random.nextInt(6) == 0) {
             node.launch();
             Eventually.pause(Duration.ofMillis(random.nextInt(1500)));
-            node.kill();
+            node.crash();
             withinStart++;
         }
 
@@ -79,7 +79,7 @@ class KillLoopIT {
                 .as(replay)
                 .isEqualTo(counted);
         if (round % 5 == 0) {
-            assertThat(node.client().query("PRAGMA quick_check")).as(replay).isEqualTo(List.of(List.of("\"ok\"")));
+            assertThat(node.client().query("PRAGMA quick_check")).as(replay).isEqualTo(List.of(List.of("ok")));
         }
     }
 }

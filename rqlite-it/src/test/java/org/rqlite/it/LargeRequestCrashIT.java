@@ -35,17 +35,17 @@ class LargeRequestCrashIT {
         var random = new Random(seed);
         try (var node = new TestNode(temp.resolve("data"), FLAGS)) {
             node.start();
-            node.client().execute("CREATE TABLE big (request INTEGER, body TEXT)");
+            node.execute("CREATE TABLE big (request INTEGER, body TEXT)");
 
             for (var request = 1; request <= KILLS; request++) {
                 var body = body(request);
-                var answer = CompletableFuture.supplyAsync(() -> node.client().write(body));
+                var answer = CompletableFuture.supplyAsync(() -> node.client().write(body, false));
                 var size = random.nextInt(28 << 20);
                 var arrived = Eventually.closelyWithin(SOON, () -> uploadBytes(node.data()) > size || answer.isDone());
                 assertThat(arrived).as("a piece arrived, seed=" + seed).isTrue();
 
-                node.kill();
-                var acknowledged = answer.join() == NodeClient.Outcome.ACKNOWLEDGED;
+                node.crash();
+                var acknowledged = answer.join().isGood();
                 node.start();
 
                 assertThat(rows(node, request))
@@ -54,7 +54,7 @@ class LargeRequestCrashIT {
                 snapshotsGoOn(node, "seed=" + seed);
             }
 
-            assertThat(node.client().query("PRAGMA quick_check")).isEqualTo(List.of(List.of("\"ok\"")));
+            assertThat(node.client().query("PRAGMA quick_check")).isEqualTo(List.of(List.of("ok")));
             assertThat(node.terminate()).isZero();
         }
     }
@@ -62,22 +62,16 @@ class LargeRequestCrashIT {
     /// What never came to its end must not hold snapshots back for ever.
     private static void snapshotsGoOn(TestNode node, String seed) {
         var before = snapshotIndex(node);
-        for (var write = 0; write < 20; write++) node.client().execute("INSERT INTO big VALUES (0, NULL)");
+        for (var write = 0; write < 20; write++) node.execute("INSERT INTO big VALUES (0, NULL)");
         Eventually.await(SOON, () -> "no snapshot after index " + before + ", " + seed, () -> {
             return snapshotIndex(node) > before && uploadBytes(node.data()) == 0;
         });
     }
 
     private static long snapshotIndex(TestNode node) {
-        try {
-            var index = SNAPSHOT_INDEX.matcher(node.client()
-                    .get("/status?key=store.raft", Duration.ofSeconds(5))
-                    .body());
-            assertThat(index.find()).isTrue();
-            return Long.parseLong(index.group(1));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        var index = SNAPSHOT_INDEX.matcher(node.client().body("/status?key=store.raft"));
+        assertThat(index.find()).isTrue();
+        return Long.parseLong(index.group(1));
     }
 
     private static int rows(TestNode node, int request) {

@@ -66,7 +66,7 @@ class MarkerCrashIT {
         var file = LoadFile.make(temp.resolve("file"), "loaded", 3);
         try (var node = new TestNode(temp.resolve("data"), FLAGS)) {
             node.start(fault(step));
-            node.client().execute("CREATE TABLE before (x)");
+            node.execute("CREATE TABLE before (x)");
             assertThat(file.post("localhost:" + node.httpPort(), "/db/load")).isEqualTo("no answer");
             assertThat(node.awaitExit()).isEqualTo(KILLED);
 
@@ -76,15 +76,15 @@ class MarkerCrashIT {
             assertThat(node.client().query("SELECT count(*) FROM loaded")).isEqualTo(List.of(List.of("300")));
             assertThat(node.client().query("SELECT count(*) FROM sqlite_schema"))
                     .isEqualTo(List.of(List.of("1")));
-            node.client().execute("CREATE TABLE behind (x)");
-            assertThat(node.client().query("PRAGMA quick_check")).isEqualTo(List.of(List.of("\"ok\"")));
+            node.execute("CREATE TABLE behind (x)");
+            assertThat(node.client().query("PRAGMA quick_check")).isEqualTo(List.of(List.of("ok")));
             assertThat(node.terminate()).isZero();
         }
     }
 
     private static Writers crashUnderWriters(TestNode node, String step) {
         node.start(fault(step));
-        node.client().execute(Writers.TABLE);
+        node.execute(Writers.TABLE);
         var writers = Writers.start(node.client(), 1, 4);
         assertThat(node.awaitExit()).isEqualTo(KILLED);
         writers.join();
@@ -93,7 +93,7 @@ class MarkerCrashIT {
 
     private static void check(TestNode node, Writers writers, String step) {
         writers.check(step);
-        assertThat(node.client().query("PRAGMA quick_check")).isEqualTo(List.of(List.of("\"ok\"")));
+        assertThat(node.client().query("PRAGMA quick_check")).isEqualTo(List.of(List.of("ok")));
         assertThat(node.terminate()).isZero();
     }
 

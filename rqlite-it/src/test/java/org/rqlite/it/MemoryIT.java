@@ -90,7 +90,7 @@ class MemoryIT {
     void halfAGigabyteIsEnoughToServeBackUpAndLoad() throws Exception {
         try (var node = new TestNode(temp.resolve("data")).start("-XX:MaxRAM=" + LEAST_MEGABYTES + "m");
                 var http = HttpClient.newHttpClient()) {
-            node.client().execute("CREATE TABLE big(x)");
+            node.execute("CREATE TABLE big(x)");
             node.client()
                     .execute("INSERT INTO big WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n"
                             + " WHERE i < 60000) SELECT hex(randomblob(500)) FROM n");
@@ -100,7 +100,7 @@ class MemoryIT {
                 var backup = HttpRequest.newBuilder(URI.create(api + "backup?fmt=" + form));
                 assertThat(http.send(backup.build(), BodyHandlers.ofFile(file)).statusCode())
                         .isEqualTo(200);
-                node.client().execute("DROP TABLE big");
+                node.execute("DROP TABLE big");
 
                 var load = HttpRequest.newBuilder(URI.create(api + "load")).POST(BodyPublishers.ofFile(file));
                 assertThat(http.send(load.build(), BodyHandlers.ofString()).body())
@@ -125,7 +125,7 @@ class MemoryIT {
     private static void assertServes(TestNode node) {
         assertThat(node.alive()).isTrue();
         assertThat(node.client().query("SELECT 1")).isEqualTo(List.of(List.of("1")));
-        node.client().execute("CREATE TABLE IF NOT EXISTS after (a)");
+        node.execute("CREATE TABLE IF NOT EXISTS after (a)");
     }
 
     /// Sends until the node hangs up; whatever it answers, it must not be a success.

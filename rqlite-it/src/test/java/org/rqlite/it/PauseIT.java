@@ -24,7 +24,7 @@ class PauseIT {
     @Test
     void aNodeAloneLeadsOnAfterAPause() {
         try (var node = new TestNode(temp.resolve("data")).start()) {
-            node.client().execute("CREATE TABLE t (a INTEGER)");
+            node.execute("CREATE TABLE t (a INTEGER)");
             var process = ProcessHandle.of(node.pid()).orElseThrow();
 
             Signals.freeze(process);
@@ -33,7 +33,7 @@ class PauseIT {
 
             var gaveUp = Eventually.within(NOTICED, () -> node.log().contains("leads no more"));
             assertThat(gaveUp).as(node.log()).isFalse();
-            node.client().execute("INSERT INTO t VALUES (1)");
+            node.execute("INSERT INTO t VALUES (1)");
             assertThat(node.client().query("SELECT count(*) FROM t")).isEqualTo(List.of(List.of("1")));
         }
     }

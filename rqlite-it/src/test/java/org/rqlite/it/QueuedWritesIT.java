@@ -3,7 +3,6 @@ package org.rqlite.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rqlite.it.cluster.SqlClient;
 import org.rqlite.it.cluster.TestCluster;
 
 /// Queued writes of the image: all of them arrive, once and in order.
@@ -26,7 +26,7 @@ class QueuedWritesIT {
     void whatManyClientsQueueArrivesOnceAndInTheOrderOfEach() throws Exception {
         try (var node = new TestNode(temp.resolve("data")).start();
                 var clients = Executors.newVirtualThreadPerTaskExecutor()) {
-            node.client().execute("CREATE TABLE t (id INTEGER PRIMARY KEY, client INTEGER, n INTEGER)");
+            node.execute("CREATE TABLE t (id INTEGER PRIMARY KEY, client INTEGER, n INTEGER)");
             var numbers = new ArrayList<Future<List<Long>>>();
             for (var client = 0; client < 64; client++) {
                 var number = client;
@@ -46,7 +46,7 @@ class QueuedWritesIT {
         }
     }
 
-    private static List<Long> queueRows(NodeClient client, int number, int rows) throws IOException {
+    private static List<Long> queueRows(SqlClient client, int number, int rows) {
         var numbers = new ArrayList<Long>();
         for (var n = 0; n < rows; n++) {
             numbers.add(queue(
@@ -61,7 +61,7 @@ class QueuedWritesIT {
     @Test
     void aStopWritesWhatIsQueued() throws Exception {
         try (var node = new TestNode(temp.resolve("data"), "-write-queue-timeout", "1h").start()) {
-            node.client().execute("CREATE TABLE t (n INTEGER)");
+            node.execute("CREATE TABLE t (n INTEGER)");
             for (var n = 0; n < 100; n++) {
                 queue(node.client(), "/db/execute?queue", "[[\"INSERT INTO t VALUES(?)\"," + n + "]]");
             }
@@ -81,7 +81,7 @@ class QueuedWritesIT {
     void whatIsQueuedAtAFollowerArrivesOnceAndInOrder() throws Exception {
         try (var cluster = TestCluster.start(3)) {
             cluster.leader().execute("CREATE TABLE t (n INTEGER)");
-            var follower = new NodeClient(cluster.followers().getFirst().place().http());
+            var follower = cluster.followers().getFirst().client();
             var last = 0L;
             for (var n = 0; n < 1000; n++) {
                 var next = queue(follower, "/db/execute?queue", "[[\"INSERT INTO t VALUES(?)\"," + n + "]]");
@@ -101,8 +101,8 @@ class QueuedWritesIT {
     /// Queues a write.
     ///
     /// @return its number
-    private static long queue(NodeClient client, String path, String json) throws IOException {
-        var answer = client.post(path, json);
+    private static long queue(SqlClient client, String path, String json) {
+        var answer = client.send(path, json);
         var queued = QUEUED.matcher(answer.body());
         if (answer.statusCode() != 200 || !queued.matches()) throw new AssertionError(answer.body());
         return Long.parseLong(queued.group(1));

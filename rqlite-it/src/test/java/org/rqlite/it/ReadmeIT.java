@@ -4,17 +4,13 @@ package org.rqlite.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rqlite.it.cluster.SqlClient;
 import org.rqlite.testkit.Eventually;
 import org.rqlite.testkit.Ports;
 
@@ -58,7 +54,9 @@ class ReadmeIT {
                 .redirectOutput(temp.resolve("out").toFile())
                 .start();
         try {
-            for (var port : List.of(1, 3, 5)) awaitReady(ports + port);
+            for (var port : List.of(1, 3, 5)) {
+                Eventually.await(TestNode.READY_MAX, this::logs, SqlClient.of(ports + port)::ready);
+            }
             for (var step : steps) {
                 var command = step.command().replace("localhost:400", ports);
                 assertThat(run(command)).as(command).isEqualTo(step.output());
@@ -69,23 +67,6 @@ class ReadmeIT {
             for (var node : nodes) node.onExit().get(30, TimeUnit.SECONDS);
         }
         assertThat(shell.waitFor(30, TimeUnit.SECONDS)).isTrue();
-    }
-
-    private void awaitReady(String address) throws IOException {
-        try (var client = HttpClient.newHttpClient()) {
-            var request = HttpRequest.newBuilder(URI.create("http://" + address + "/readyz"))
-                    .timeout(Duration.ofSeconds(5))
-                    .build();
-            Eventually.await(Duration.ofSeconds(60), this::logs, () -> {
-                try {
-                    return client.send(request, BodyHandlers.discarding()).statusCode() == 200;
-                } catch (IOException _) {
-                    return false;
-                } catch (InterruptedException e) {
-                    throw new IllegalStateException(e);
-                }
-            });
-        }
     }
 
     private String logs() {

@@ -23,10 +23,10 @@ class RecoverIT {
     void theOnlyNodeGoesOnAfterAnotherProgramFoldedTheWalInS11() throws Exception {
         try (var node = new TestNode(temp.resolve("data"), "-fk")) {
             node.start().client().execute("CREATE TABLE t(x)");
-            node.client().execute("INSERT INTO t VALUES(1)");
+            node.execute("INSERT INTO t VALUES(1)");
             node.terminate();
             node.start().client().execute("INSERT INTO t VALUES(2)");
-            node.kill();
+            node.crash();
             purge(node.data().resolve("raft"));
             var file = node.data().resolve("db/db.sqlite");
             lookInto(file);
@@ -42,7 +42,7 @@ class RecoverIT {
             node.start();
             assertThat(node.client().query("SELECT x FROM t ORDER BY x"))
                     .isEqualTo(List.of(List.of("1"), List.of("2")));
-            node.client().execute("INSERT INTO t VALUES(3)");
+            node.execute("INSERT INTO t VALUES(3)");
             assertThat(recover("-from", file.toString(), node.data().toString()))
                     .startsWith("1 nothing was changed: ")
                     .contains("belongs to a running node, process " + node.pid());

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.rqlite.it.cluster.SqlClient;
 import org.rqlite.testkit.Eventually;
 import org.rqlite.testkit.Ports;
 import org.rqlite.testkit.Prerequisites;
@@ -87,8 +88,8 @@ final class ReverseProxy implements AutoCloseable {
     }
 
     /// A client that takes it for the node.
-    NodeClient client() {
-        return new NodeClient(port);
+    SqlClient client() {
+        return SqlClient.of("127.0.0.1:" + port);
     }
 
     @Override

@@ -44,7 +44,7 @@ class ReverseProxyIT {
             client.execute("CREATE TABLE t (a)");
             client.execute("INSERT INTO t VALUES ('Zoë')");
 
-            assertThat(client.query("SELECT a FROM t")).isEqualTo(List.of(List.of("\"Zoë\"")));
+            assertThat(client.query("SELECT a FROM t")).isEqualTo(List.of(List.of("Zoë")));
             try (var answer = client.stream(NUMBERS.formatted(5000))) {
                 assertThat(new String(answer.readAllBytes(), StandardCharsets.UTF_8))
                         .hasSizeGreaterThan(5_000_000)
@@ -59,7 +59,7 @@ class ReverseProxyIT {
         try (var nginx = ReverseProxy.nginx(Files.createDirectory(folder.resolve("nginx")), node.httpPort());
                 var answer = nginx.client().stream(NUMBERS.formatted(2_000_000))) {
             assertThat(answer.readNBytes(2_000_000)).hasSize(2_000_000);
-            node.kill();
+            node.crash();
 
             assertThatThrownBy(answer::readAllBytes).isInstanceOf(IOException.class);
         }
@@ -69,18 +69,9 @@ class ReverseProxyIT {
     void haproxyFindsANodeWell() throws IOException {
         try (var haproxy = ReverseProxy.haproxy(Files.createDirectory(folder.resolve("haproxy")), node.httpPort())) {
             var client = haproxy.client();
-            Eventually.await(
-                    ANSWER_MAX, () -> found(client), () -> found(client).contains(",L7OK,200,"));
+            Eventually.passes(() -> assertThat(client.body("/found;csv")).contains(",L7OK,200,"));
 
             client.execute("CREATE TABLE t (a)");
-        }
-    }
-
-    private static String found(NodeClient haproxy) {
-        try {
-            return haproxy.get("/found;csv", ANSWER_MAX).body();
-        } catch (IOException e) {
-            return e.toString();
         }
     }
 }

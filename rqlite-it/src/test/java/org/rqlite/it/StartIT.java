@@ -3,8 +3,6 @@ package org.rqlite.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -42,26 +40,18 @@ class StartIT {
     @Test
     void aNodeWarmsUpOnceItsStartIsOver() throws Exception {
         try (var node = new TestNode(temp.resolve("data")).start("-Drqlite.warm-up=true")) {
-            var index = text(node, "/status?key=store.fsm_index");
+            var index = node.client().body("/status?key=store.fsm_index");
 
             Eventually.await(
                     WARM_MAX,
                     node::log,
-                    () -> REQUESTS.matcher(text(node, "/metrics"))
+                    () -> REQUESTS.matcher(node.client().body("/metrics"))
                             .results()
                             .anyMatch(found -> Integer.parseInt(found.group(1)) > 100));
 
-            assertThat(text(node, "/status?key=store.fsm_index"))
+            assertThat(node.client().body("/status?key=store.fsm_index"))
                     .as("nothing was written")
                     .isEqualTo(index);
-        }
-    }
-
-    private static String text(TestNode node, String path) {
-        try {
-            return node.client().get(path, Duration.ofSeconds(5)).body();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 }

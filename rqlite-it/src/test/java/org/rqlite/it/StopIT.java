@@ -3,7 +3,6 @@ package org.rqlite.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -21,8 +20,8 @@ class StopIT {
     @Test
     void stopsWithinThreeSecondsWhenIdleAndExitsWithZero() {
         try (var node = new TestNode(temp.resolve("data")).start()) {
-            node.client().execute("CREATE TABLE t (a INTEGER)");
-            node.client().execute("INSERT INTO t VALUES (1)");
+            node.execute("CREATE TABLE t (a INTEGER)");
+            node.execute("INSERT INTO t VALUES (1)");
 
             var asked = System.nanoTime();
             assertThat(node.terminate()).isZero();
@@ -34,8 +33,8 @@ class StopIT {
     @Test
     void takesASnapshotWhenItStopsSoThatTheRestartReplaysNothing() {
         try (var node = new TestNode(temp.resolve("data")).start()) {
-            node.client().execute("CREATE TABLE t (a INTEGER)");
-            for (var n = 0; n < 20; n++) node.client().execute("INSERT INTO t VALUES (" + n + ")");
+            node.execute("CREATE TABLE t (a INTEGER)");
+            for (var n = 0; n < 20; n++) node.execute("INSERT INTO t VALUES (" + n + ")");
 
             node.terminate();
 
@@ -61,7 +60,7 @@ class StopIT {
     @Test
     void finishesWhatItHasAcceptedBeforeItStops() {
         try (var node = new TestNode(temp.resolve("data")).start()) {
-            node.client().execute(Writers.TABLE);
+            node.execute(Writers.TABLE);
             var writers = Writers.start(node.client(), 1, 8);
             Eventually.await(Duration.ofSeconds(20), () -> "50 writes", () -> writers.acknowledged() >= 50);
 
@@ -96,13 +95,13 @@ class StopIT {
 
             assertThat(renamed.awaitExit()).isEqualTo(1);
 
-            assertThat(renamed.log()).contains("-node-id n2").contains("belongs to node n1");
+            assertThat(renamed.log()).contains("-node-id n2 is not the id of the data folder", "belongs to node n1");
         }
     }
 
     /// `/nodes` without the times that the answers took.
-    private static String nodes(TestNode node) throws IOException {
-        var body = node.client().get("/nodes", Duration.ofSeconds(10)).body();
+    private static String nodes(TestNode node) {
+        var body = node.client().body("/nodes");
         return body.replaceAll("\"time(_s)?\":[^,}]*", "");
     }
 }

@@ -7,6 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.rqlite.it.cluster.SqlClient;
 
 /// Clients that write rows with unique keys until the node dies, and remember what they were told.
 ///
@@ -18,13 +19,13 @@ final class Writers {
     /// A written row.
     record Key(int round, int writer, int n) {}
 
-    private final NodeClient client;
+    private final SqlClient client;
     private final int round;
     private final List<Thread> threads;
     private final Set<Key> acknowledged = ConcurrentHashMap.newKeySet();
     private final Set<Key> unknown = ConcurrentHashMap.newKeySet();
 
-    private Writers(NodeClient client, int round, int count) {
+    private Writers(SqlClient client, int round, int count) {
         this.client = client;
         this.round = round;
         this.threads = IntStream.range(0, count)
@@ -32,7 +33,7 @@ final class Writers {
                 .toList();
     }
 
-    static Writers start(NodeClient client, int round, int count) {
+    static Writers start(SqlClient client, int round, int count) {
         var writers = new Writers(client, round, count);
         writers.threads.forEach(Thread::start);
         return writers;
@@ -43,13 +44,11 @@ final class Writers {
             var key = new Key(round, writer, n);
             var insert = "[[\"INSERT INTO written VALUES (?, ?, ?, hex(randomblob(?)))\", %d, %d, %d, %d]]"
                     .formatted(round, writer, n, n % 7 * 100);
-            switch (client.write(insert)) {
-                case ACKNOWLEDGED -> acknowledged.add(key);
-                case UNKNOWN -> {
-                    unknown.add(key); // the node is dead or dying: this client is done
-                    return;
-                }
+            if (!client.write(insert, false).isGood()) {
+                unknown.add(key); // the node is dead or dying: this client is done
+                return;
             }
+            acknowledged.add(key);
         }
     }
 

@@ -96,9 +96,9 @@ class AutoBackupIT {
             assertThat(Doctor.HERE
                             .printed(List.of(
                                     "-http-addr",
-                                    node.place().http(),
+                                    node.api(),
                                     "-raft-addr",
-                                    node.place().raft(),
+                                    node.raft(),
                                     "-auto-backup",
                                     file,
                                     "-auto-restore",

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rqlite.it.LoadFile;
+import org.rqlite.it.TestNode;
 import org.rqlite.it.cluster.Answer;
-import org.rqlite.it.cluster.ClusterNode;
 import org.rqlite.it.cluster.ReadLevel;
 import org.rqlite.it.cluster.TestCluster;
 import org.rqlite.testkit.Eventually;
@@ -64,16 +64,15 @@ class BackupFailoverIT {
                     .contains("sha256       ok", "quick_check  ok", "1  first", "1  second");
             Eventually.passes(
                     () -> assertThat(minio.unfinishedUploads("killed")).isZero());
-            assertThat(logs(cluster) + Rqlited.get(cluster.leader(), "/status")).doesNotContain(Minio.SECRET);
+            assertThat(logs(cluster) + cluster.leader().client().body("/status"))
+                    .doesNotContain(Minio.SECRET);
             Eventually.passes(() -> assertOnlyTheLeaderLooks(cluster));
         }
     }
 
     private static void assertOnlyTheLeaderLooks(TestCluster cluster) {
-        var follower = cluster.followers().stream()
-                .filter(ClusterNode::alive)
-                .findAny()
-                .orElseThrow();
+        var follower =
+                cluster.followers().stream().filter(TestNode::alive).findAny().orElseThrow();
         var before = Rqlited.backups(follower, "unchanged");
         var turns = Rqlited.backups(cluster.leader(), "unchanged");
         Eventually.passes(
@@ -96,22 +95,22 @@ class BackupFailoverIT {
                 var first = cluster.leader();
                 assertThat(cluster.followers().getFirst().client().write("CREATE TABLE early(x)"))
                         .isNotInstanceOf(Answer.Done.class);
-                assertThat(cluster.nodes()).noneMatch(ClusterNode::ready);
+                assertThat(cluster.nodes()).noneMatch(TestNode::ready);
 
                 first.crash();
                 dam.open();
                 cluster.awaitReady();
 
-                cluster.nodes().stream().filter(ClusterNode::alive).forEach(node -> assertRows(node, "300"));
+                cluster.nodes().stream().filter(TestNode::alive).forEach(node -> assertRows(node, "300"));
                 write(cluster, "DELETE FROM t WHERE i > 7");
                 cluster.restart(first);
                 Eventually.passes(() -> assertRows(first, "7"));
                 assertThat(Rqlited.status(first, "auto_restore", "state")).isEqualTo("skipped");
 
                 // the leader last, when it has no majority any more
-                cluster.followers().forEach(ClusterNode::terminate);
+                cluster.followers().forEach(TestNode::terminate);
                 var last = cluster.nodes().stream()
-                        .filter(ClusterNode::alive)
+                        .filter(TestNode::alive)
                         .findAny()
                         .orElseThrow();
                 Eventually.passes(() -> assertThat(last.ready()).isFalse());
@@ -123,7 +122,7 @@ class BackupFailoverIT {
         }
     }
 
-    private static void assertRows(ClusterNode node, String count) {
+    private static void assertRows(TestNode node, String count) {
         assertThat(node.query("SELECT count(*) FROM t", ReadLevel.NONE)).containsExactly(List.of(count));
     }
 
@@ -132,6 +131,6 @@ class BackupFailoverIT {
     }
 
     private static String logs(TestCluster cluster) {
-        return cluster.nodes().stream().map(ClusterNode::log).collect(Collectors.joining());
+        return cluster.nodes().stream().map(TestNode::logWithCommandLines).collect(Collectors.joining());
     }
 }

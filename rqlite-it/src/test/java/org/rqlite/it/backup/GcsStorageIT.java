@@ -103,7 +103,7 @@ class GcsStorageIT extends StorageContract {
             cluster.restart(node);
 
             assertThat(node.query("SELECT * FROM t", ReadLevel.LINEARIZABLE)).containsExactly(List.of("42"));
-            assertThat(node.log())
+            assertThat(node.logWithCommandLines())
                     .contains("auto-restore file gs://b/db downloaded")
                     .doesNotContain("token-");
         }

@@ -9,9 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.rqlite.it.NodeClient;
 import org.rqlite.it.TestNode;
-import org.rqlite.it.cluster.ClusterNode;
 import org.rqlite.it.cluster.ClusterSpec;
 import org.rqlite.it.cluster.Json;
 import org.rqlite.it.cluster.TestCluster;
@@ -75,30 +73,21 @@ final class Rqlited {
         return Command.ended(Duration.ofMinutes(2), Map.of(), words);
     }
 
-    static String status(ClusterNode node, String... path) {
-        return Json.parse(get(node, "/status")).at(path).text();
+    static String status(TestNode node, String... path) {
+        return Json.parse(node.client().body("/status")).at(path).text();
     }
 
     /// How often a node's backups had an outcome.
-    static double backups(ClusterNode node, String outcome) {
+    static double backups(TestNode node, String outcome) {
         return metric(node, "rqlite_auto_backups_total{outcome=\"" + outcome + "\"}");
     }
 
-    static double metric(ClusterNode node, String name) {
-        var line = get(node, "/metrics")
+    static double metric(TestNode node, String name) {
+        var line = node.client()
+                .body("/metrics")
                 .lines()
                 .filter(found -> found.startsWith(name + " "))
                 .findAny();
         return Double.parseDouble(line.orElseThrow().substring(name.length()).replace("Inf", "Infinity"));
-    }
-
-    static String get(ClusterNode node, String path) {
-        try {
-            return new NodeClient(node.place().http())
-                    .get(path, Duration.ofSeconds(30))
-                    .body();
-        } catch (IOException e) {
-            throw new AssertionError(node.told(), e);
-        }
     }
 }

@@ -17,9 +17,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.rqlite.it.TestNode;
 
 /// Whoever backs a cluster up through one of its nodes.
-record BackupClient(ClusterNode node) {
+record BackupClient(TestNode node) {
     private static final Duration MAX = Duration.ofMinutes(2);
 
     /// The whole answer.
@@ -53,7 +54,7 @@ record BackupClient(ClusterNode node) {
 
     /// Begins, and takes the first bytes only. The caller closes the connection.
     Socket begin(String parameters) throws IOException {
-        var at = node.place().http();
+        var at = node.api();
         var colon = at.lastIndexOf(':');
         var socket = new Socket();
         socket.setReceiveBufferSize(64 << 10);

@@ -14,6 +14,7 @@ import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rqlite.it.TestNode;
 import org.rqlite.testkit.Eventually;
 
 /// Backups of a cluster, as a client gets them.
@@ -137,18 +138,18 @@ class BackupIT {
         }
     }
 
-    private static void awaitSnapshot(ClusterNode node) {
+    private static void awaitSnapshot(TestNode node) {
         Eventually.await(HOLD_MAX, node::told, () -> snapshot(node, "2s") != 500);
     }
 
-    private static int snapshot(ClusterNode node, String timeout) {
+    private static int snapshot(TestNode node, String timeout) {
         var client = node.client();
         return client.ask(client.post("/snapshot?timeout=" + timeout, ""))
                 .orElseThrow()
                 .statusCode();
     }
 
-    private static List<String> left(ClusterNode node) {
+    private static List<String> left(TestNode node) {
         try (var files = Files.list(node.data().resolve("tmp"))) {
             return files.map(file -> file.getFileName().toString())
                     .filter(name -> name.startsWith("backup"))

@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.random.RandomGenerator;
+import org.rqlite.it.TestNode;
 
 /// What may happen to a cluster. [TestCluster#mend] takes all of it back.
 enum ClusterFault {
@@ -125,11 +126,11 @@ enum ClusterFault {
         return true;
     }
 
-    private static ClusterNode any(TestCluster cluster, RandomGenerator random) {
+    private static TestNode any(TestCluster cluster, RandomGenerator random) {
         return cluster.node(1 + random.nextInt(cluster.nodes().size()));
     }
 
-    private static List<ClusterNode> shuffled(TestCluster cluster, RandomGenerator random) {
+    private static List<TestNode> shuffled(TestCluster cluster, RandomGenerator random) {
         var nodes = new ArrayList<>(cluster.nodes());
         Collections.shuffle(nodes, Random.from(random));
         return nodes;

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.rqlite.it.TestNode;
 import org.rqlite.testkit.Eventually;
 
 /// A cluster whose network breaks, behind proxies and in namespaces of the kernel. All tests of a kind share one.
@@ -103,7 +104,7 @@ class ClusterNetworkIT {
             cluster.leader().execute("CREATE TABLE moved (a)");
             cluster.leader().execute("INSERT INTO moved VALUES (7)");
             var id = cluster.node(1).status().clusterId();
-            cluster.nodes().forEach(ClusterNode::askToStop);
+            cluster.nodes().forEach(TestNode::askToStop);
             for (var node : cluster.nodes()) assertThat(node.awaitExit()).isZero();
 
             cluster.move();

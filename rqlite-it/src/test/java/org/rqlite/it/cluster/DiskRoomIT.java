@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.rqlite.it.TestNode;
 import org.rqlite.testkit.Eventually;
 
 /// Disks that have little room left: what would fill one is refused before all nodes have to do it.
@@ -42,7 +43,7 @@ class DiskRoomIT {
             cluster.freeDisk(tight);
             Eventually.passes(
                     () -> assertThat(execute(leader, "VACUUM").statusCode()).isEqualTo(200));
-            assertThat(cluster.nodes()).allMatch(ClusterNode::alive);
+            assertThat(cluster.nodes()).allMatch(TestNode::alive);
             var _ = cluster.checkSameEverywhere();
         }
     }
@@ -72,7 +73,7 @@ class DiskRoomIT {
 
             cluster.freeDisk(tight);
             Eventually.passes(() -> leader.execute("INSERT INTO t VALUES (0, 'more')"));
-            assertThat(cluster.nodes()).allMatch(ClusterNode::alive);
+            assertThat(cluster.nodes()).allMatch(TestNode::alive);
             assertThat(leader.log())
                     .containsOnlyOnce("a disk is nearly full, the database may not grow node=" + tight.id())
                     .containsOnlyOnce("the disks have room again, the database may grow");
@@ -115,20 +116,20 @@ class DiskRoomIT {
         }
     }
 
-    private static void fill(ClusterNode leader, int megabytes) {
+    private static void fill(TestNode leader, int megabytes) {
         leader.execute("CREATE TABLE t (i, x)");
         for (var done = 0; done < megabytes; done += 5) {
             leader.execute("INSERT INTO t SELECT i, hex(randomblob(500)) FROM " + ROWS.formatted(5000 - 1));
         }
     }
 
-    private static HttpResponse<String> execute(ClusterNode node, String sql) {
+    private static HttpResponse<String> execute(TestNode node, String sql) {
         var client = node.client();
         return client.ask(client.post("/db/execute", "[\"" + sql + "\"]")).orElseThrow();
     }
 
     /// Takes room from a node's disk until so much is left.
-    private static void leave(ClusterNode node, int megabytes) {
+    private static void leave(TestNode node, int megabytes) {
         var disk = node.data().getParent();
         try (var out = Files.newOutputStream(ballast(disk))) {
             while (Files.getFileStore(disk).getUsableSpace() > megabytes * MEGABYTE) out.write(new byte[1 << 19]);

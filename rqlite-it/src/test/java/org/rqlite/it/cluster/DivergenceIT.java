@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
+import org.rqlite.it.TestNode;
 
 /// Programs that depend on time, luck, place and on how far a statement got, on three nodes whose clocks, time zones
 /// and locales differ, one of which restarts in the middle: all hold the same (I2, S6, S7).
@@ -55,7 +56,7 @@ class DivergenceIT {
         }
     }
 
-    private static void launch(TestCluster cluster, ClusterNode node) {
+    private static void launch(TestCluster cluster, TestNode node) {
         var n = node.number() - 1;
         cluster.clockStep(node, OFFSETS.get(n));
         node.environment(Map.of("TZ", ZONES.get(n), "LC_ALL", "C.UTF-8"));

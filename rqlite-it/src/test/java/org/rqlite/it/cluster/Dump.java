@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
+import org.rqlite.it.TestNode;
 
 /// All that a node's database holds, as SQL literals: schema, and rows with their rowids where a table has them. Of
 /// very long rows the beginning and checksums are kept, so that a gigabyte fits.
@@ -25,7 +26,7 @@ record Dump(Map<String, List<String>> parts) {
     private static final String TABLES = "SELECT name FROM sqlite_schema WHERE type = 'table'";
 
     /// Reads a node's own database, whatever its role: from a file, for large rows are dear as JSON.
-    static Dump of(ClusterNode node) {
+    static Dump of(TestNode node) {
         try {
             var file = Files.createTempFile("rqlite-dump", "");
             try {

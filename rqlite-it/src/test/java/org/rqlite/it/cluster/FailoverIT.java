@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.rqlite.it.TestNode;
 import org.rqlite.testkit.Eventually;
 
 /// How long nobody can write, at default timeouts. The figures are printed; the bounds leave a busy machine some room.
@@ -53,7 +54,7 @@ class FailoverIT {
     }
 
     /// From the blow to the end of the first write through another node that is acknowledged.
-    private static Duration untilNextWrite(TestCluster cluster, ClusterNode leader, Runnable blow) {
+    private static Duration untilNextWrite(TestCluster cluster, TestNode leader, Runnable blow) {
         var others = cluster.nodes().stream().filter(node -> node != leader).toList();
         others.forEach(node -> node.execute("INSERT INTO t VALUES (1)")); // connected
         var struck = System.nanoTime();

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.rqlite.it.TestNode;
 import org.rqlite.it.fault.Family;
 import org.rqlite.testkit.Eventually;
 
@@ -87,7 +88,7 @@ class FormationIT {
             Eventually.await(
                     formation.size() > CROWD ? FORMED_MAX.multipliedBy(2) : FORMED_MAX,
                     () -> replay + " all ready" + cluster.told(),
-                    () -> cluster.nodes().stream().allMatch(ClusterNode::ready));
+                    () -> cluster.nodes().stream().allMatch(TestNode::ready));
             var took = Duration.ofNanos(System.nanoTime() - last);
             if (formation.powerCut()) cluster.cutPower(cluster.nodes());
             check(cluster, formation, acknowledged.get(), replay);
@@ -118,11 +119,11 @@ class FormationIT {
         return steps;
     }
 
-    private static void launch(ClusterNode node) {
+    private static void launch(TestNode node) {
         if (!node.alive()) node.launch();
     }
 
-    private static void kill(ClusterNode node, boolean wipe) {
+    private static void kill(TestNode node, boolean wipe) {
         if (!node.alive()) return;
         node.crash();
         if (wipe) node.wipe();

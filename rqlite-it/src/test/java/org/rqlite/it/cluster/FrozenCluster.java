@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.zip.ZipInputStream;
+import org.rqlite.it.TestNode;
 import org.rqlite.it.fault.Place;
 import org.rqlite.testkit.Lane;
 
@@ -20,9 +21,9 @@ final class FrozenCluster implements AutoCloseable {
     private static final int SECOND_BYTE = 90; // of the first test process; 127.x.0.node
 
     private final Path home;
-    private final List<ClusterNode> nodes;
+    private final List<TestNode> nodes;
 
-    private FrozenCluster(Path home, List<ClusterNode> nodes) {
+    private FrozenCluster(Path home, List<TestNode> nodes) {
         this.home = home;
         this.nodes = nodes;
     }
@@ -38,15 +39,9 @@ final class FrozenCluster implements AutoCloseable {
             var names = new StringBuilder("127.0.0.1 localhost\n");
             for (var n = 1; n <= 3; n++) names.append("%s n%d%n".formatted(host(n), n));
             var hosts = Files.writeString(home.resolve("hosts"), names);
-            var logs = Files.createDirectories(Path.of(System.getProperty("basedir", ""), "target/node-logs"));
             var nodes = IntStream.rangeClosed(1, 3)
                     .filter(n -> Files.exists(home.resolve("n" + n)))
-                    .mapToObj(n -> new ClusterNode(
-                            n,
-                            home.resolve("n" + n),
-                            logs.resolve(home.getFileName() + "-n" + n + ".log").toAbsolutePath(),
-                            () -> place(n, hosts),
-                            List.of(flags)))
+                    .mapToObj(n -> new TestNode("n" + n, home.resolve("n" + n), () -> place(n, hosts), List.of(flags)))
                     .toList();
             return new FrozenCluster(home, nodes);
         } catch (IOException e) {
@@ -79,7 +74,7 @@ final class FrozenCluster implements AutoCloseable {
                 "n" + node + ":4002");
     }
 
-    List<ClusterNode> nodes() {
+    List<TestNode> nodes() {
         return nodes;
     }
 
@@ -91,6 +86,6 @@ final class FrozenCluster implements AutoCloseable {
     @Override
     public void close() {
         for (var node : nodes) if (node.alive()) node.crash();
-        ClusterNode.delete(home);
+        TestNode.delete(home);
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.rqlite.it.TestNode;
 
 /// Data folders that earlier builds left open whole: by themselves, without the flags by which the cluster had formed.
 ///
@@ -26,8 +27,8 @@ class FrozenFolderIT {
             })
     void foldersOfEarlierBuildsOpenWhole(String name) {
         try (var cluster = FrozenCluster.thaw(name)) {
-            cluster.nodes().forEach(ClusterNode::launch);
-            cluster.nodes().forEach(ClusterNode::awaitReady);
+            cluster.nodes().forEach(TestNode::launch);
+            cluster.nodes().forEach(TestNode::awaitReady);
 
             var expected = cluster.expected().without(SAMPLES);
             for (var node : cluster.nodes()) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.rqlite.it.TestNode;
 import org.rqlite.testkit.Eventually;
 
 /// Scripts wait until `/status` names a leader and go on at once, as the test suite of rqlite does.
@@ -76,7 +77,7 @@ class LeaderSeenIT {
     /// Everything at once, and nothing is refused.
     ///
     /// @param rows that the node had before
-    private static void useOnceItNamesALeader(ClusterNode node, int rows) {
+    private static void useOnceItNamesALeader(TestNode node, int rows) {
         await(node, true);
         if (rows > 0) assertThat(rows(node)).isGreaterThanOrEqualTo(rows);
         for (var path : REQUESTS) {
@@ -84,23 +85,22 @@ class LeaderSeenIT {
             assertThat(answer.statusCode()).as(node + path + answer.body()).isEqualTo(200);
             assertThat(answer.body()).as(node + path).doesNotContain("error");
         }
-        assertThat(node.client().ask(node.client().get("/nodes")).orElseThrow().body())
-                .contains("\"leader\":true");
+        assertThat(node.client().body("/nodes")).contains("\"leader\":true");
         node.execute("CREATE TABLE IF NOT EXISTS t (a)");
         node.execute("INSERT INTO t VALUES (1)");
     }
 
-    private static int rows(ClusterNode node) {
+    private static int rows(TestNode node) {
         return Integer.parseInt(
                 node.query("SELECT count(*) FROM t", ReadLevel.NONE).getFirst().getFirst());
     }
 
-    private static void await(ClusterNode node, boolean leader) {
+    private static void await(TestNode node, boolean leader) {
         var seen = Eventually.closelyWithin(LEADER_MAX, () -> namesALeader(node) == leader);
         assertThat(seen).as(() -> "leader: " + leader + " at " + node.told()).isTrue();
     }
 
-    private static boolean namesALeader(ClusterNode node) {
+    private static boolean namesALeader(TestNode node) {
         return node.client()
                 .ask(node.client().get("/status?key=store"))
                 .map(said -> Json.parse(said.body()))

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rqlite.it.LoadFile;
+import org.rqlite.it.TestNode;
 import org.rqlite.testkit.Eventually;
 
 /// Databases that are loaded into a cluster, as a client does it.
@@ -114,11 +115,11 @@ class LoadIT {
         }
     }
 
-    private static String send(LoadFile file, ClusterNode to, String path) {
-        return file.post(to.place().http(), path);
+    private static String send(LoadFile file, TestNode to, String path) {
+        return file.post(to.api(), path);
     }
 
-    private static void awaitPieces(ClusterNode node, CompletableFuture<String> load) {
+    private static void awaitPieces(TestNode node, CompletableFuture<String> load) {
         Eventually.await(
                 SOON, node::told, () -> load.isDone() || left(node).stream().anyMatch(LoadIT::isUpload));
     }
@@ -128,7 +129,7 @@ class LoadIT {
     }
 
     /// What is left of loads in the folder for temporary files.
-    private static List<String> left(ClusterNode node) {
+    private static List<String> left(TestNode node) {
         try (var files = Files.list(node.data().resolve("tmp"))) {
             return files.map(file -> file.getFileName().toString())
                     .filter(name -> isUpload(name) || name.startsWith("load-"))
@@ -144,7 +145,7 @@ class LoadIT {
                 .toList();
     }
 
-    private static long rows(ClusterNode node, String table) {
+    private static long rows(TestNode node, String table) {
         return Long.parseLong(node.query("SELECT count(*) FROM " + table, ReadLevel.NONE)
                 .getFirst()
                 .getFirst());

@@ -17,7 +17,7 @@ class LostMajorityIT {
     @TempDir
     Path folder;
 
-    private static void recover(ClusterNode node) throws Exception {
+    private static void recover(TestNode node) throws Exception {
         var command =
                 List.of(TestNode.launcher().toString(), "recover", node.data().toString());
         var process = new ProcessBuilder(command).inheritIO().start();
@@ -31,11 +31,11 @@ class LostMajorityIT {
             var survivor = cluster.node(1);
             survivor.execute("CREATE TABLE t (a INTEGER PRIMARY KEY, b)");
             for (var row = 1; row <= 20; row++) survivor.execute("INSERT INTO t VALUES (?, ?)", row, "row " + row);
-            cluster.nodes().forEach(ClusterNode::crash);
+            cluster.nodes().forEach(TestNode::crash);
             cluster.wipe(cluster.node(2));
             cluster.wipe(cluster.node(3));
 
-            cluster.nodes().forEach(ClusterNode::launch);
+            cluster.nodes().forEach(TestNode::launch);
 
             for (var node : cluster.nodes()) {
                 Eventually.passes(() -> assertThat(node.readiness())
@@ -53,11 +53,11 @@ class LostMajorityIT {
             var text = new BackupClient(survivor).get("?noleader&fmt=sql");
             assertThat(new String(text.body(), StandardCharsets.UTF_8)).contains("'row 20'");
 
-            cluster.nodes().forEach(ClusterNode::crash);
+            cluster.nodes().forEach(TestNode::crash);
             recover(survivor);
             cluster.wipe(cluster.node(2));
             cluster.wipe(cluster.node(3));
-            cluster.nodes().forEach(ClusterNode::launch);
+            cluster.nodes().forEach(TestNode::launch);
             cluster.awaitReady();
             for (var node : cluster.nodes()) {
                 assertThat(node.query("SELECT count(*), max(b) FROM t", ReadLevel.LINEARIZABLE))

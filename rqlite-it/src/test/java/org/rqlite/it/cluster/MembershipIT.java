@@ -10,6 +10,7 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.rqlite.it.TestNode;
 import org.rqlite.testkit.Eventually;
 
 /// What an operator does to a cluster by HTTP, on whichever node it is asked for.
@@ -59,8 +60,8 @@ class MembershipIT {
         }
     }
 
-    static HttpResponse<String> ask(ClusterNode node, String method, String path, ClusterNode about) {
-        var request = HttpRequest.newBuilder(URI.create("http://" + node.place().http() + path))
+    static HttpResponse<String> ask(TestNode node, String method, String path, TestNode about) {
+        var request = HttpRequest.newBuilder(URI.create("http://" + node.api() + path))
                 .timeout(ANSWER_MAX)
                 .header("Content-Type", "application/json")
                 .method(method, BodyPublishers.ofString("{\"id\":\"" + about.id() + "\"}"))
@@ -68,7 +69,7 @@ class MembershipIT {
         return node.client().ask(request).orElseThrow();
     }
 
-    private static String members(ClusterNode node) {
-        return node.client().ask(node.client().get("/nodes")).orElseThrow().body();
+    private static String members(TestNode node) {
+        return node.client().body("/nodes");
     }
 }

@@ -20,9 +20,9 @@ public record NodeStatus(
         long applied,
         long firstInLog,
         long snapshot) {
-    static final NodeStatus SILENT = new NodeStatus("", -1, false, "", 0, -1, -1, -1);
+    public static final NodeStatus SILENT = new NodeStatus("", -1, false, "", 0, -1, -1, -1);
 
-    static NodeStatus of(Json status) {
+    public static NodeStatus of(Json status) {
         var store = status.at("store");
         return new NodeStatus(
                 textOf(store.at("raft", "state")),

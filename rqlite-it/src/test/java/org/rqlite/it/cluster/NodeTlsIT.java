@@ -67,7 +67,7 @@ class NodeTlsIT {
         try (var cluster = TestCluster.create(ClusterSpec.of(2))) {
             var node = cluster.node(1);
             var other = cluster.node(2);
-            var join = List.of("-join", node.place().raft(), "-join-attempts", "99", "-join-interval", "200ms");
+            var join = List.of("-join", node.raft(), "-join-attempts", "99", "-join-interval", "200ms");
             node.flags(locks.between(Locks.Transport.MUTUAL));
             cluster.restart(node);
             var foreign = Authority.make(folder, "foreign");
@@ -97,13 +97,7 @@ class NodeTlsIT {
             }
             assertThat(node.status().members()).isEqualTo(1);
 
-            var here = Locks.all(
-                    join,
-                    List.of(
-                            "-http-addr",
-                            other.place().http(),
-                            "-raft-addr",
-                            other.place().raft()));
+            var here = Locks.all(join, List.of("-http-addr", other.api(), "-raft-addr", other.raft()));
             var data = List.of(folder.resolve("data").toString());
             Doctor.HERE
                     .asked(Locks.all(here, locks.between(Locks.Transport.MUTUAL), data))
@@ -123,7 +117,7 @@ class NodeTlsIT {
         var sockets = new ArrayList<Socket>();
         try (var cluster = TestCluster.create(ClusterSpec.of(2))) {
             var node = cluster.node(1);
-            var port = Integer.parseInt(node.place().raft().replaceFirst(".*:", ""));
+            var port = Integer.parseInt(node.raft().replaceFirst(".*:", ""));
             node.flags(locks.between(Locks.Transport.MUTUAL));
             node.launch("-Xmx64m");
             node.awaitReady();

@@ -14,6 +14,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rqlite.it.LoadFile;
+import org.rqlite.it.TestNode;
 import org.rqlite.security.Permission;
 import org.rqlite.testkit.Eventually;
 
@@ -60,12 +61,7 @@ class PermissionsIT {
             follower.flags(Locks.all(
                     locks.https(),
                     patient,
-                    List.of(
-                            "-auth",
-                            copy.toString(),
-                            "-join",
-                            "https://join:" + Locks.PASSWORD + "@"
-                                    + leader.place().http())));
+                    List.of("-auth", copy.toString(), "-join", "https://join:" + Locks.PASSWORD + "@" + leader.api())));
             follower.environment(Map.of("RQLITE_JOIN_PASSWORD", Locks.PASSWORD));
             cluster.nodes().forEach(cluster::restart);
             assertThat(as(follower, "load").told("POST /db/load", file)).startsWith("200");
@@ -77,9 +73,7 @@ class PermissionsIT {
             var redirected = follower.client()
                     .ask(follower.client().get("/db/query?redirect&q=SELECT+1"))
                     .orElseThrow();
-            assertThat(redirected.uri())
-                    .hasScheme("https")
-                    .hasAuthority(leader.place().http());
+            assertThat(redirected.uri()).hasScheme("https").hasAuthority(leader.api());
 
             Files.writeString(locks.users(), "[");
             Eventually.passes(
@@ -99,7 +93,8 @@ class PermissionsIT {
             assertThat(follower.query("SELECT count(*) FROM t", ReadLevel.LINEARIZABLE))
                     .as("the queued write alone")
                     .isEqualTo(List.of(List.of("11")));
-            cluster.nodes().forEach(node -> assertThat(node.log()).doesNotContain(Locks.PASSWORD));
+            cluster.nodes()
+                    .forEach(node -> assertThat(node.logWithCommandLines()).doesNotContain(Locks.PASSWORD));
             for (var page : List.of("/status", "/debug/vars", "/debug/pprof/profile?seconds=1")) {
                 var told = follower.client().told("GET " + page, "");
                 assertThat(told.startsWith("200") && !told.contains(Locks.PASSWORD))
@@ -109,7 +104,7 @@ class PermissionsIT {
         }
     }
 
-    private static void checkEachCaseAndUser(ClusterNode node) {
+    private static void checkEachCaseAndUser(TestNode node) {
         for (var one : CASES) {
             assertThat(as(node, one.user).told(one.line, one.body))
                     .as("%s at %s", one.line, node)
@@ -174,7 +169,7 @@ class PermissionsIT {
         var locks = Locks.make(folder);
         try (var cluster =
                 TestCluster.create(ClusterSpec.of(2).with(locks.auth()).with("-join-as", "status"))) {
-            cluster.nodes().forEach(ClusterNode::launch);
+            cluster.nodes().forEach(TestNode::launch);
 
             for (var node : cluster.nodes()) {
                 Eventually.passes(() -> assertThat(node.log()).contains("unauthorized: give -join-as"));
@@ -206,8 +201,8 @@ class PermissionsIT {
         }
     }
 
-    private static String presented(ClusterNode node, Locks locks) {
-        var fresh = SqlClient.of(node.place().http(), locks.https());
+    private static String presented(TestNode node, Locks locks) {
+        var fresh = SqlClient.of(node.api(), locks.https());
         try {
             return fresh.ask(fresh.get("/readyz"))
                     .flatMap(HttpResponse::sslSession)
@@ -219,7 +214,7 @@ class PermissionsIT {
         }
     }
 
-    private static SqlClient as(ClusterNode node, String user) {
+    private static SqlClient as(TestNode node, String user) {
         return node.client().as(user, Locks.PASSWORD);
     }
 }

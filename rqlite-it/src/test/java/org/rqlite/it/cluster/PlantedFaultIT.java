@@ -23,7 +23,7 @@ class PlantedFaultIT {
         var proxies = new ArrayList<LyingProxy>();
         try (var cluster = TestCluster.start(3)) {
             for (var node : cluster.nodes()) {
-                proxies.add(LyingProxy.start(node.place().http(), lie));
+                proxies.add(LyingProxy.start(node.api(), lie));
                 node.clientsVia(proxies.getLast().address());
             }
 

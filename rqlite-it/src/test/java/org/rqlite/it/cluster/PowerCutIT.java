@@ -10,6 +10,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.rqlite.it.TestNode;
 
 /// A cluster whose nodes all lose power at one moment is back by their data folders alone, however young it is: who is
 /// a
@@ -44,9 +45,9 @@ class PowerCutIT {
     void aClusterThatHasJustMovedOrLostAMemberIsBackByItsFoldersAlone() {
         try (var cluster = TestCluster.start(3)) {
             cluster.node(1).execute("CREATE TABLE t (a)");
-            cluster.nodes().forEach(ClusterNode::crash);
+            cluster.nodes().forEach(TestNode::crash);
             cluster.move();
-            cluster.nodes().forEach(ClusterNode::launch);
+            cluster.nodes().forEach(TestNode::launch);
             cluster.awaitReady();
             cluster.node(2).execute("INSERT INTO t VALUES (1)");
             cut(cluster, cluster.nodes());
@@ -62,13 +63,13 @@ class PowerCutIT {
         }
     }
 
-    private void cut(TestCluster cluster, List<ClusterNode> back) {
+    private void cut(TestCluster cluster, List<TestNode> back) {
         var order = new ArrayList<>(back);
         Collections.shuffle(order, random);
         cluster.cutPower(order);
     }
 
-    private void holds(List<ClusterNode> nodes, int rows) {
+    private void holds(List<TestNode> nodes, int rows) {
         for (var node : nodes) {
             assertThat(node.query("SELECT count(*) FROM t", ReadLevel.LINEARIZABLE))
                     .as("-Drqlite.seed=" + seed)

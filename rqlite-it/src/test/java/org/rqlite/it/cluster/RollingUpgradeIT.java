@@ -26,7 +26,7 @@ class RollingUpgradeIT {
         var seed = Long.getLong("rqlite.seed", System.nanoTime());
         try (var cluster = TestCluster.create(ClusterSpec.of(3).withFrequentSnapshots())) {
             cluster.nodes().forEach(node -> node.launcher(earlier));
-            cluster.nodes().forEach(ClusterNode::launch);
+            cluster.nodes().forEach(TestNode::launch);
             cluster.awaitReady();
             assertThat(cluster.node(1).log()).contains("commit c8c3c4a");
             try (var workload = Workload.start(cluster, CLIENTS, seed, "-Drqlite.seed=" + seed)) {

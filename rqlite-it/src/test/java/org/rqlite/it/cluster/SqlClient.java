@@ -2,6 +2,7 @@
 package org.rqlite.it.cluster;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -20,8 +21,9 @@ import org.rqlite.security.Credentials;
 
 /// A client of one node's HTTP API that tells apart what was done, what certainly was not, and what nobody knows.
 public final class SqlClient {
-    private static final Duration CONNECT_MAX = Duration.ofSeconds(2);
+    private static final Duration CONNECT_MAX = Duration.ofSeconds(5);
     private static final Duration ANSWER_MAX = Duration.ofSeconds(15);
+    private static final Duration NEEDED_ANSWER_MAX = Duration.ofSeconds(60); // of a request that must succeed
 
     // what a node says only if it has not written, and never will
     private static final Set<String> REFUSALS = Set.of(
@@ -35,6 +37,11 @@ public final class SqlClient {
         this.http = http;
         this.api = api;
         this.user = user;
+    }
+
+    /// A client of a node without users and HTTPS, at `host:port`.
+    public static SqlClient of(String address) {
+        return of(address, List.of());
     }
 
     /// A client of a node.
@@ -77,7 +84,64 @@ public final class SqlClient {
 
     /// Reads.
     public Answer read(ReadLevel level, String sql) {
-        return answer(get("/db/query?" + level.parameter() + "&q=" + encoded(sql)));
+        return answer(get(queryPath(level, sql)));
+    }
+
+    /// Writes one statement, which must succeed.
+    public void execute(String sql, Object... parameters) {
+        var answer = answer(patiently(post("/db/execute", "[" + statement(sql, parameters) + "]")));
+        if (!answer.isGood()) throw new AssertionError(api + ": " + sql + ": " + answer);
+    }
+
+    /// Reads at the level `linearizable`, which must succeed; the values are text.
+    public List<List<String>> query(String sql) {
+        return query(sql, ReadLevel.LINEARIZABLE);
+    }
+
+    /// Reads what must succeed; the values are text.
+    public List<List<String>> query(String sql, ReadLevel level) {
+        if (answer(patiently(get(queryPath(level, sql)))).only() instanceof Answer.Result.Found(var rows)) return rows;
+        throw new AssertionError("no rows: " + sql);
+    }
+
+    /// The answer to a query, as it arrives.
+    public InputStream stream(String sql) throws IOException {
+        return send(patiently(get(queryPath(ReadLevel.WEAK, sql))), HttpResponse.BodyHandlers.ofInputStream())
+                .body();
+    }
+
+    /// Whether `/readyz` answers with 200.
+    public boolean ready() {
+        return status("/readyz") == 200;
+    }
+
+    /// The status of the answer to a GET; 0 if there is no answer.
+    public int status(String path) {
+        return ask(get(path)).map(HttpResponse::statusCode).orElse(0);
+    }
+
+    /// The body of the answer to a GET, which must be answered.
+    public String body(String path) {
+        return needed(get(path)).body();
+    }
+
+    /// The answer to a POST, which must be answered.
+    public HttpResponse<String> send(String path, String json) {
+        return needed(post(path, json));
+    }
+
+    private HttpResponse<String> needed(HttpRequest request) {
+        return ask(patiently(request)).orElseThrow(() -> new AssertionError("no answer to " + request));
+    }
+
+    private static HttpRequest patiently(HttpRequest request) {
+        return HttpRequest.newBuilder(request, (_, _) -> true)
+                .timeout(NEEDED_ANSWER_MAX)
+                .build();
+    }
+
+    private static String queryPath(ReadLevel level, String sql) {
+        return "/db/query?" + level.parameter() + "&q=" + encoded(sql);
     }
 
     /// One statement as JSON.
@@ -110,11 +174,11 @@ public final class SqlClient {
         return answer.statusCode() + " " + answer.body().strip();
     }
 
-    String told(String line, String body) {
+    public String told(String line, String body) {
         return told(line, HttpRequest.BodyPublishers.ofString(body));
     }
 
-    HttpRequest get(String path) {
+    public HttpRequest get(String path) {
         return request(path).build();
     }
 
@@ -126,9 +190,9 @@ public final class SqlClient {
     }
 
     /// What the node says, whatever it is; empty if it says nothing.
-    Optional<HttpResponse<String>> ask(HttpRequest request) {
+    public Optional<HttpResponse<String>> ask(HttpRequest request) {
         try {
-            return Optional.of(send(request));
+            return Optional.of(send(request, HttpResponse.BodyHandlers.ofString()));
         } catch (IOException _) {
             return Optional.empty();
         }
@@ -136,7 +200,7 @@ public final class SqlClient {
 
     private Answer answer(HttpRequest request) {
         try {
-            return answer(send(request));
+            return answer(send(request, HttpResponse.BodyHandlers.ofString()));
         } catch (ConnectException | HttpConnectTimeoutException e) {
             return new Answer.Refused("no connection: " + e.getMessage());
         } catch (IOException e) {
@@ -144,9 +208,9 @@ public final class SqlClient {
         }
     }
 
-    private HttpResponse<String> send(HttpRequest request) throws IOException {
+    private <T> HttpResponse<T> send(HttpRequest request, HttpResponse.BodyHandler<T> body) throws IOException {
         try {
-            return http.send(request, HttpResponse.BodyHandlers.ofString());
+            return http.send(request, body);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException(e);

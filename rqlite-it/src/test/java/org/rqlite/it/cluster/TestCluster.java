@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.rqlite.it.TestNode;
 import org.rqlite.it.fault.ClockOffset;
 import org.rqlite.it.fault.Network;
 import org.rqlite.it.fault.NetworkNamespaces;
@@ -33,7 +34,7 @@ public final class TestCluster implements AutoCloseable {
     private final Network network;
     private final List<SmallDisk> disks = new ArrayList<>();
     private final List<ClockOffset> clocks = new ArrayList<>();
-    private final List<ClusterNode> nodes = new ArrayList<>();
+    private final List<TestNode> nodes = new ArrayList<>();
     private final ClusterSpec spec;
 
     private TestCluster(ClusterSpec spec, Path home) {
@@ -81,14 +82,12 @@ public final class TestCluster implements AutoCloseable {
         }
     }
 
-    private void build() throws IOException {
-        var logs = Files.createDirectories(Path.of(System.getProperty("basedir", ""), "target/node-logs"));
+    private void build() {
         for (var number = 1; number <= spec.size(); number++) {
             var at = number;
             var folder = home.resolve("n" + number);
             if (spec.diskMegabytes() > 0) disks.add(SmallDisk.mount(folder, spec.diskMegabytes()));
-            var log = logs.resolve(home.getFileName() + "-n" + number + ".log").toAbsolutePath();
-            var node = new ClusterNode(number, folder.resolve("data"), log, () -> network.place(at), flags());
+            var node = new TestNode("n" + number, folder.resolve("data"), () -> network.place(at), flags());
             if (spec.clocks()) {
                 clocks.add(ClockOffset.of(home.resolve("clock-" + number)));
                 node.javaOptions(List.of(clocks.getLast().javaOption()));
@@ -119,12 +118,12 @@ public final class TestCluster implements AutoCloseable {
         return spec;
     }
 
-    public List<ClusterNode> nodes() {
+    public List<TestNode> nodes() {
         return List.copyOf(nodes);
     }
 
     /// A node by its number, from 1.
-    public ClusterNode node(int number) {
+    public TestNode node(int number) {
         return nodes.get(number - 1);
     }
 
@@ -138,23 +137,23 @@ public final class TestCluster implements AutoCloseable {
     }
 
     /// Whoever says that it leads, in the highest term if several do.
-    public Optional<ClusterNode> leaderNow() {
+    public Optional<TestNode> leaderNow() {
         return leaderOf(nodes);
     }
 
     /// Who leads; waits until somebody does.
-    public ClusterNode leader() {
+    public TestNode leader() {
         return awaitLeaderAmong(nodes);
     }
 
     /// Who leads after another; waits for it.
-    public ClusterNode awaitLeaderOtherThan(ClusterNode old) {
+    public TestNode awaitLeaderOtherThan(TestNode old) {
         return awaitLeaderAmong(nodes.stream().filter(node -> node != old).toList());
     }
 
     /// Who leads of some; waits until one does.
-    public ClusterNode awaitLeaderAmong(List<ClusterNode> some) {
-        var found = new ArrayList<ClusterNode>();
+    public TestNode awaitLeaderAmong(List<TestNode> some) {
+        var found = new ArrayList<TestNode>();
         Eventually.await(LEADER_MAX, () -> "a leader: " + told(), () -> {
             leaderOf(some).ifPresent(found::add);
             return !found.isEmpty();
@@ -162,8 +161,8 @@ public final class TestCluster implements AutoCloseable {
         return found.getFirst();
     }
 
-    private static Optional<ClusterNode> leaderOf(List<ClusterNode> some) {
-        record Seen(ClusterNode node, NodeStatus status) {}
+    private static Optional<TestNode> leaderOf(List<TestNode> some) {
+        record Seen(TestNode node, NodeStatus status) {}
         return some.stream()
                 .map(node -> new Seen(node, node.status()))
                 .filter(seen -> seen.status.leads())
@@ -172,30 +171,30 @@ public final class TestCluster implements AutoCloseable {
     }
 
     /// All but the leader.
-    public List<ClusterNode> followers() {
+    public List<TestNode> followers() {
         var leader = leader();
         return nodes.stream().filter(node -> node != leader).toList();
     }
 
     /// Cuts a node off from all others; clients still reach it.
-    public void isolate(ClusterNode node) {
+    public void isolate(TestNode node) {
         partition(List.of(node));
     }
 
     /// Cuts some nodes off from the others.
-    public void partition(List<ClusterNode> side) {
+    public void partition(List<TestNode> side) {
         for (var one : nodes) {
             for (var other : nodes) if (side.contains(one) != side.contains(other)) cut(one, other);
         }
     }
 
     /// What `from` sends no longer arrives at `to`.
-    public void cut(ClusterNode from, ClusterNode to) {
+    public void cut(TestNode from, TestNode to) {
         network.cut(from.number(), to.number());
     }
 
     /// Makes a node slow to reach and to answer.
-    public void slow(ClusterNode node, Duration delay) {
+    public void slow(TestNode node, Duration delay) {
         for (var other : nodes) {
             if (other == node) continue;
             network.slow(node.number(), other.number(), delay);
@@ -210,54 +209,54 @@ public final class TestCluster implements AutoCloseable {
     }
 
     /// `kill -9`.
-    public void crash(ClusterNode node) {
+    public void crash(TestNode node) {
         node.crash();
     }
 
     /// `kill -9` for all that run, at one moment; then each is started in the order given, without the flags by which
     /// the cluster has formed, and all are waited for: their data folders must do.
-    void cutPower(List<ClusterNode> order) {
-        nodes.forEach(ClusterNode::kill);
+    void cutPower(List<TestNode> order) {
+        nodes.forEach(TestNode::kill);
         for (var node : order) {
             var _ = node.awaitExit();
             node.flags(spec.flags());
         }
-        order.forEach(ClusterNode::launch);
-        order.forEach(ClusterNode::awaitReady);
+        order.forEach(TestNode::launch);
+        order.forEach(TestNode::awaitReady);
         order.forEach(node -> node.flags(flags())); // from the next launch on
     }
 
     /// Starts a node that has ended, and waits until it is ready.
-    public void restart(ClusterNode node) {
+    public void restart(TestNode node) {
         node.launch();
         node.awaitReady();
     }
 
-    public void pause(ClusterNode node) {
+    public void pause(TestNode node) {
         node.pause();
     }
 
-    public void resume(ClusterNode node) {
+    public void resume(TestNode node) {
         node.resume();
     }
 
     /// Takes all room on a node's disk.
-    public void fullDisk(ClusterNode node) {
+    public void fullDisk(TestNode node) {
         disks.get(node.number() - 1).fill();
     }
 
     /// Gives it back.
-    public void freeDisk(ClusterNode node) {
+    public void freeDisk(TestNode node) {
         disks.get(node.number() - 1).clear();
     }
 
     /// Makes a node's wall clock jump.
-    public void clockStep(ClusterNode node, Duration by) {
+    public void clockStep(TestNode node, Duration by) {
         clocks.get(node.number() - 1).step(by);
     }
 
     /// A node loses its disk; it must not run.
-    public void wipe(ClusterNode node) {
+    public void wipe(TestNode node) {
         node.wipe();
     }
 
@@ -279,8 +278,8 @@ public final class TestCluster implements AutoCloseable {
     }
 
     /// A node that was hurt may end itself later than its disk was mended.
-    private void awaitReadyAgain(ClusterNode node) {
-        Eventually.await(ClusterNode.READY_MAX, () -> node + " ready: " + node.readiness() + node.told(), () -> {
+    private void awaitReadyAgain(TestNode node) {
+        Eventually.await(TestNode.READY_MAX, () -> node + " ready: " + node.readiness() + node.told(), () -> {
             if (!node.alive()) node.launch();
             return node.ready();
         });
@@ -325,7 +324,7 @@ public final class TestCluster implements AutoCloseable {
         return told(nodes);
     }
 
-    static String told(List<ClusterNode> nodes) {
+    static String told(List<TestNode> nodes) {
         return nodes.stream()
                 .map(node -> "%n%s alive=%s %s %s".formatted(node, node.alive(), node.status(), node.told()))
                 .collect(Collectors.joining());
@@ -333,9 +332,9 @@ public final class TestCluster implements AutoCloseable {
 
     @Override
     public void close() {
-        for (var node : nodes) if (node.alive()) node.crash();
+        nodes.forEach(TestNode::close);
         network.close();
         disks.forEach(SmallDisk::close);
-        ClusterNode.delete(home);
+        TestNode.delete(home);
     }
 }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rqlite.it.TestNode;
 import org.rqlite.it.fault.FakeClock;
 import org.rqlite.testkit.Eventually;
 
@@ -63,7 +64,7 @@ class TestClusterIT {
     }
 
     /// Seconds from the first row to the last.
-    private static long span(ClusterNode node) {
+    private static long span(TestNode node) {
         var found = node.query(
                 "SELECT (SELECT at FROM t ORDER BY a DESC) - (SELECT at FROM t ORDER BY a)", ReadLevel.LINEARIZABLE);
         return Long.parseLong(found.getFirst().getFirst());

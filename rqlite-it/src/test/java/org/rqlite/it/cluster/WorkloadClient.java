@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.rqlite.it.TestNode;
 import org.rqlite.it.history.BankAction;
 import org.rqlite.it.history.CollectionAction;
 import org.rqlite.it.history.Fate;
@@ -23,12 +24,12 @@ final class WorkloadClient {
     private static final long NO_ROW = -1; // nobody writes it, so nothing explains it
 
     private final int number;
-    private final List<ClusterNode> nodes;
+    private final List<TestNode> nodes;
     private final RandomGenerator random;
     private final AtomicLong unique;
 
     /// @param unique gives keys and values that nobody else uses
-    WorkloadClient(int number, List<ClusterNode> nodes, RandomGenerator random, AtomicLong unique) {
+    WorkloadClient(int number, List<TestNode> nodes, RandomGenerator random, AtomicLong unique) {
         this.number = number;
         this.nodes = nodes;
         this.random = random;
@@ -51,20 +52,20 @@ final class WorkloadClient {
     }
 
     /// Reads everything of an epoch from one node, as its last client; asks until it is told.
-    void readAll(Epoch epoch, ClusterNode node) {
+    void readAll(Epoch epoch, TestNode node) {
         insist(node, () -> readRegisters(epoch, node));
         insist(node, () -> readAppended(epoch, node));
         insist(node, () -> audit(epoch, node));
     }
 
-    private void insist(ClusterNode asked, Supplier<Fate> read) {
+    private void insist(TestNode asked, Supplier<Fate> read) {
         Eventually.await(
                 Duration.ofSeconds(60),
                 () -> "a read is answered by %s: %s".formatted(asked, TestCluster.told(nodes)),
                 () -> read.get() == Fate.OK);
     }
 
-    private Fate readRegister(Epoch epoch, ClusterNode node, int n) {
+    private Fate readRegister(Epoch epoch, TestNode node, int n) {
         var called = System.nanoTime();
         var found = read(node, level(), "SELECT value FROM register WHERE id = " + epoch.register(n));
         if (found.isEmpty()) return Fate.UNKNOWN;
@@ -77,7 +78,7 @@ final class WorkloadClient {
     }
 
     /// All at once, since each request waits for the others' work.
-    private Fate readRegisters(Epoch epoch, ClusterNode node) {
+    private Fate readRegisters(Epoch epoch, TestNode node) {
         var ids = IntStream.range(0, Epoch.REGISTERS).mapToObj(epoch::register).toList();
         var called = System.nanoTime();
         var found = read(
@@ -98,7 +99,7 @@ final class WorkloadClient {
         return random.nextInt(8) == 0 ? ReadLevel.STRONG : ReadLevel.LINEARIZABLE;
     }
 
-    Fate writeRegister(Epoch epoch, ClusterNode node, int n) {
+    Fate writeRegister(Epoch epoch, TestNode node, int n) {
         var value = unique.incrementAndGet();
         var called = System.nanoTime();
         var answer = node.client().write("UPDATE register SET value = ? WHERE id = ?", value, epoch.register(n));
@@ -106,7 +107,7 @@ final class WorkloadClient {
         return fate(answer);
     }
 
-    private Fate compareAndSet(Epoch epoch, ClusterNode node, int n) {
+    private Fate compareAndSet(Epoch epoch, TestNode node, int n) {
         // what was there lately, so that it often succeeds
         var expected =
                 epoch.registerHistory(n).latest().map(WorkloadClient::left).orElse(0L);
@@ -128,7 +129,7 @@ final class WorkloadClient {
         };
     }
 
-    private Fate append(Epoch epoch, ClusterNode node) {
+    private Fate append(Epoch epoch, TestNode node) {
         var key = unique.incrementAndGet();
         var called = System.nanoTime();
         var answer = node.client().write("INSERT INTO appended (epoch, key) VALUES (?, ?)", epoch.number(), key);
@@ -136,7 +137,7 @@ final class WorkloadClient {
         return fate(answer);
     }
 
-    private Fate readAppended(Epoch epoch, ClusterNode node) {
+    private Fate readAppended(Epoch epoch, TestNode node) {
         var called = System.nanoTime();
         var keys = appended(epoch, node, ReadLevel.LINEARIZABLE);
         if (keys.isEmpty()) return Fate.UNKNOWN;
@@ -144,7 +145,7 @@ final class WorkloadClient {
         return Fate.OK;
     }
 
-    private Fate readLocally(Epoch epoch, ClusterNode node) {
+    private Fate readLocally(Epoch epoch, TestNode node) {
         var process = node.process();
         var called = System.nanoTime();
         var keys = appended(epoch, node, ReadLevel.NONE);
@@ -154,13 +155,13 @@ final class WorkloadClient {
         return Fate.OK;
     }
 
-    private static Optional<List<Long>> appended(Epoch epoch, ClusterNode node, ReadLevel level) {
+    private static Optional<List<Long>> appended(Epoch epoch, TestNode node, ReadLevel level) {
         return read(node, level, "SELECT key FROM appended WHERE epoch = " + epoch.number() + " ORDER BY place")
                 .map(rows ->
                         rows.stream().map(row -> Long.parseLong(row.getFirst())).toList());
     }
 
-    private Fate transfer(Epoch epoch, ClusterNode node) {
+    private Fate transfer(Epoch epoch, TestNode node) {
         var id = unique.incrementAndGet();
         var from = random.nextInt(Epoch.ACCOUNTS);
         var to = random.nextInt(Epoch.ACCOUNTS);
@@ -177,7 +178,7 @@ final class WorkloadClient {
         return fate(answer);
     }
 
-    private Fate audit(Epoch epoch, ClusterNode node) {
+    private Fate audit(Epoch epoch, TestNode node) {
         var called = System.nanoTime();
         // in one statement, so that it is one moment
         var sql = "WITH e(n) AS (VALUES (%d)) SELECT".formatted(epoch.number())
@@ -196,7 +197,7 @@ final class WorkloadClient {
         return Arrays.stream(list.split(",")).map(Long::valueOf).toList();
     }
 
-    private static Optional<List<List<String>>> read(ClusterNode node, ReadLevel level, String sql) {
+    private static Optional<List<List<String>>> read(TestNode node, ReadLevel level, String sql) {
         var answer = node.client().read(level, sql);
         if (!answer.isGood() || !(answer.only() instanceof Answer.Result.Found(var rows))) return Optional.empty();
         return Optional.of(rows);

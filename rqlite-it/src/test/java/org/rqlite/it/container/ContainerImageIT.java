@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
-import org.rqlite.it.NodeClient;
+import org.rqlite.it.cluster.SqlClient;
 import org.rqlite.it.fault.Command;
 import org.rqlite.testkit.Eventually;
 import org.rqlite.testkit.Ports;
@@ -51,7 +51,7 @@ class ContainerImageIT {
     void servesStopsInOrderAndComesBackOnItsVolumeAsTheSameNode() throws Exception {
         var http = "127.0.0.1:" + Ports.free();
         var raft = "127.0.0.1:" + Ports.free();
-        var client = new NodeClient(http);
+        var client = SqlClient.of(http);
 
         start("first", http, raft);
         awaitReady("first", client);
@@ -77,7 +77,7 @@ class ContainerImageIT {
     @Test
     void theHeapFitsTheContainer() throws Exception {
         var http = "127.0.0.1:" + Ports.free();
-        var client = new NodeClient(http);
+        var client = SqlClient.of(http);
         detached(
                 "small",
                 List.of("--memory=512m", "--hostname=small", "--volume=small:/rqlite/file"),
@@ -85,7 +85,7 @@ class ContainerImageIT {
                 "127.0.0.1:" + Ports.free());
         awaitReady("small", client);
 
-        var heap = client.get("/status?key=runtime.heap_max", READY_MAX).body().strip();
+        var heap = client.body("/status?key=runtime.heap_max").strip();
 
         assertThat(Long.parseLong(heap) >> 20).isBetween(190L, 206L);
         engine.run("kill", "small");
@@ -96,7 +96,7 @@ class ContainerImageIT {
     void threeOfThemFormAClusterAndOneMoreJoins() throws Exception {
         var raft = Stream.generate(() -> "127.0.0.1:" + Ports.free()).limit(4).toList();
         var http = Stream.generate(() -> "127.0.0.1:" + Ports.free()).limit(4).toList();
-        var clients = http.stream().map(NodeClient::new).toList();
+        var clients = http.stream().map(SqlClient::of).toList();
         String[] flags = {"-bootstrap-expect", "3", "-join", String.join(",", raft.subList(0, 3))};
 
         for (var n = 0; n < 3; n++) member(n, http.get(n), raft.get(n), flags);
@@ -107,9 +107,7 @@ class ContainerImageIT {
         awaitReady("rqlite-3", clients.get(3));
 
         assertThat(clients.get(3).query("SELECT a FROM t")).isEqualTo(List.of(List.of("7")));
-        assertThat(clients.get(2).get("/nodes?ver=2", READY_MAX).body())
-                .contains(raft)
-                .contains("\"id\":\"rqlite-0\"");
+        assertThat(clients.get(2).body("/nodes?ver=2")).contains(raft).contains("\"id\":\"rqlite-0\"");
         for (var n = 0; n < 4; n++) engine.run("kill", "rqlite-" + n);
     }
 
@@ -169,12 +167,12 @@ class ContainerImageIT {
         return engine.tried(words.toArray(String[]::new));
     }
 
-    private void awaitReady(String name, NodeClient client) {
+    private void awaitReady(String name, SqlClient client) {
         Eventually.await(READY_MAX, () -> log(name), client::ready);
     }
 
-    private static String nodeId(NodeClient client) throws IOException {
-        return client.get("/status?key=store.node_id", READY_MAX).body().strip();
+    private static String nodeId(SqlClient client) throws IOException {
+        return client.body("/status?key=store.node_id").strip();
     }
 
     private String state(String name, String what) {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.it.discovery;
 
-import org.rqlite.it.cluster.ClusterNode;
+import org.rqlite.it.TestNode;
 
 /// What happens to a founder on its way.
 enum Blow {
@@ -14,7 +14,7 @@ enum Blow {
     /// Nothing: an answer that was lost is enough.
     SPARED;
 
-    void strikes(ClusterNode founder) {
+    void strikes(TestNode founder) {
         switch (this) {
             case KILLED, WIPED -> founder.crash();
             case PAUSED -> founder.pause();

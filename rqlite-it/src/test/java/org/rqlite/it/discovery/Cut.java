@@ -2,7 +2,7 @@
 package org.rqlite.it.discovery;
 
 import java.time.Duration;
-import org.rqlite.it.cluster.ClusterNode;
+import org.rqlite.it.TestNode;
 import org.rqlite.testkit.Eventually;
 
 /// The moments between two steps of a founding (K1).
@@ -45,7 +45,7 @@ enum Cut {
     /// Starts a founder, and returns when it is there.
     ///
     /// @param trap by which it reaches the store
-    void reachedBy(ClusterNode founder, RegistryMode mode, WriteTrap trap) {
+    void reachedBy(TestNode founder, RegistryMode mode, WriteTrap trap) {
         if (!write.isEmpty()) trap.arm(mode.sent(write));
         founder.launch();
         switch (this) {
@@ -60,7 +60,7 @@ enum Cut {
         }
     }
 
-    private static void awaitLine(ClusterNode founder, String line) {
+    private static void awaitLine(TestNode founder, String line) {
         var said = Eventually.closelyWithin(REACHED_MAX, () -> founder.log().contains(line));
         if (!said) throw new AssertionError("not within " + REACHED_MAX + ": " + line + founder.told());
     }

@@ -11,8 +11,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.rqlite.disco.testkit.DnsServer;
 import org.rqlite.disco.testkit.Zone;
-import org.rqlite.it.FormingNode;
-import org.rqlite.it.cluster.ClusterNode;
+import org.rqlite.it.TestNode;
 import org.rqlite.it.cluster.ClusterSpec;
 import org.rqlite.it.cluster.TestCluster;
 import org.rqlite.it.doctor.Diagnosis;
@@ -25,7 +24,7 @@ class DoctorNamesIT {
     private static final String CHECK = "discovery";
 
     private TestCluster cluster;
-    private ClusterNode node;
+    private TestNode node;
     private DnsServer dns;
     private Doctor doctor;
 
@@ -41,7 +40,7 @@ class DoctorNamesIT {
     }
 
     private Zone zone(NetworkNamespaces network) {
-        var address = host(node.place().raft());
+        var address = host(node.raft());
         return Zone.of(
                 new Zone.Host("few", address),
                 new Zone.Host("dead", address),
@@ -73,8 +72,8 @@ class DoctorNamesIT {
     void findsFewerAddressesThanNodesAreExpected() {
         for (var mode : List.of("dns", "dns-srv")) {
             asked(mode, "few", temp.resolve("data"))
-                    .hasWarning(CHECK, "found 1 addresses, " + node.place().raft() + ", and -bootstrap-expect is 3")
-                    .hasOk(CHECK, node.place().raft() + " is the node-to-node port of node n1");
+                    .hasWarning(CHECK, "found 1 addresses, " + node.raft() + ", and -bootstrap-expect is 3")
+                    .hasOk(CHECK, node.raft() + " is the node-to-node port of node n1");
         }
     }
 
@@ -92,16 +91,15 @@ class DoctorNamesIT {
                 .hasWarning(CHECK, network().deadAddress() + ":4002: nobody answers");
         asked("dns-srv", "lost", temp.resolve("data"))
                 .hasWarning(CHECK, "found 2 addresses")
-                .hasWarning(CHECK, node.place().raft().replace(":4002", ":4009") + ": nobody answers");
+                .hasWarning(CHECK, node.raft().replace(":4002", ":4009") + ": nobody answers");
     }
 
     @Test
     void findsTheNodeOfAnotherCluster() {
-        try (var other = new FormingNode("2", temp)) {
-            other.launch().awaitReady().terminate(); // founds a cluster of its own
+        try (var other = new TestNode("2", temp)) {
+            other.start().terminate(); // founds a cluster of its own
 
-            asked("dns", "few", other.data())
-                    .hasError(CHECK, "the node at " + node.place().raft() + " belongs to cluster ");
+            asked("dns", "few", other.data()).hasError(CHECK, "the node at " + node.raft() + " belongs to cluster ");
         }
     }
 

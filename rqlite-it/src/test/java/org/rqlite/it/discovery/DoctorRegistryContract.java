@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.rqlite.it.FormingNode;
+import org.rqlite.it.TestNode;
 import org.rqlite.it.doctor.Diagnosis;
 import org.rqlite.it.doctor.Doctor;
 import org.rqlite.testkit.Ports;
@@ -49,10 +49,10 @@ abstract class DoctorRegistryContract {
     @Test
     void findsWhatDoesNotFitTheClusterThatIsThere() {
         try (var mode = start();
-                var leader = new FormingNode("1", home);
-                var follower = new FormingNode("4", home);
-                var stranger = new FormingNode("2", home)) {
-            leader.launch(mode.flags("test").toArray(String[]::new)).awaitReady();
+                var leader = new TestNode("1", home);
+                var follower = new TestNode("4", home);
+                var stranger = new TestNode("2", home)) {
+            leader.launchWith(mode.flags("test").toArray(String[]::new)).awaitReady();
             asked(mode, "test")
                     .hasOk(CHECK, "test belongs to cluster ")
                     .hasOk(CHECK, "node 1 at " + leader.raft() + " leads, as the key says");
@@ -65,13 +65,13 @@ abstract class DoctorRegistryContract {
             put(mode, "old", "leader", mode.get("leader").orElseThrow().replace("\"id\":\"1\"", "\"id\":\"3\""));
             asked(mode, "old").hasWarning(CHECK, "the key names node 3 as leader, that node says it is 1");
 
-            stranger.launch().awaitReady().terminate(); // founds a cluster of its own
+            stranger.start().terminate(); // founds a cluster of its own
             asked(mode, "test", stranger.data()).hasError(CHECK, "test belongs to cluster ");
             Doctor.HERE
                     .asked(flags(mode.flags("test"), "1", home.resolve("none")))
                     .hasError(CHECK, "has this node's id, 1, and another data folder");
 
-            follower.launch(mode.flags("test").toArray(String[]::new)).awaitReady();
+            follower.launchWith(mode.flags("test").toArray(String[]::new)).awaitReady();
             Doctor.HERE
                     .asked(flags(mode.flags("test"), "4", home.resolve("none")))
                     .hasError(CHECK, "the node at " + follower.raft() + " has this node's id, 4");

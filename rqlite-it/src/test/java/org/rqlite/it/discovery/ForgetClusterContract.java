@@ -12,7 +12,7 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.rqlite.it.FormingNode;
+import org.rqlite.it.TestNode;
 import org.rqlite.it.doctor.Diagnosis;
 import org.rqlite.it.doctor.Doctor;
 import org.rqlite.testkit.Eventually;
@@ -31,12 +31,12 @@ abstract class ForgetClusterContract {
     @Test
     void aClusterThatIsGoneIsForgottenAndAnotherIsFoundedK3() throws Exception {
         try (var mode = start();
-                var lost = new FormingNode("1", home);
-                var next = new FormingNode("1", Files.createDirectory(home.resolve("next")))) {
-            lost.launch(flags(mode)).awaitReady();
+                var lost = new TestNode("1", home);
+                var next = new TestNode("1", Files.createDirectory(home.resolve("next")))) {
+            lost.launchWith(flags(mode)).awaitReady();
             var old = clusterId(mode);
             forget(mode, old).hasError(CHECK, "node 1 at " + lost.raft() + " answers: nothing was changed");
-            lost.kill();
+            lost.crash();
             forget(mode, UUID.randomUUID().toString()).hasError(CHECK, "test belongs to cluster " + old + ", not ");
             assertThat(clusterId(mode)).isEqualTo(old);
 
@@ -48,7 +48,7 @@ abstract class ForgetClusterContract {
                     () -> mode.get("cluster").isEmpty());
             System.out.printf("%s: forgotten after ms=%d%n", mode.mode(), (System.nanoTime() - asked) / 1_000_000);
 
-            next.launch(flags(mode)).awaitReady();
+            next.launchWith(flags(mode)).awaitReady();
             assertThat(clusterId(mode)).isNotEqualTo(old);
             assertThat(mode.get("cluster").orElseThrow()).contains("\"formed\"");
         }

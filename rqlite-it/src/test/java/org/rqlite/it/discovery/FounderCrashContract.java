@@ -17,7 +17,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.rqlite.it.cluster.ClusterNode;
+import org.rqlite.it.TestNode;
 import org.rqlite.testkit.Eventually;
 
 /// A founder that is killed or paused between any two steps, and answers that get lost: one cluster comes of it (K1).
@@ -110,7 +110,7 @@ abstract class FounderCrashContract {
         }
     }
 
-    private void launch(ClusterNode node) {
+    private void launch(TestNode node) {
         inTurn(() -> {
             node.launch();
             seen(START_MAX, node::told, () -> !node.readiness().isEmpty());
@@ -133,7 +133,7 @@ abstract class FounderCrashContract {
         seen(
                 FORMED_MAX,
                 () -> "all ready" + scenario.cluster().told(),
-                () -> nodes.stream().allMatch(ClusterNode::ready));
+                () -> nodes.stream().allMatch(TestNode::ready));
     }
 
     /// Asks a few times a second only: so many nodes, asked all the time, would have no time for anything else.
@@ -144,18 +144,18 @@ abstract class FounderCrashContract {
         });
     }
 
-    private static void othersForm(Scenario scenario, List<ClusterNode> others) {
+    private static void othersForm(Scenario scenario, List<TestNode> others) {
         seen(
                 FORMED_MAX,
                 () -> "the others have formed" + scenario.cluster().told(),
-                () -> others.stream().allMatch(ClusterNode::ready));
+                () -> others.stream().allMatch(TestNode::ready));
         assertThat(others.stream().map(node -> node.status().clusterId()).collect(Collectors.toSet()))
                 .hasSize(1)
                 .doesNotContain("");
     }
 
     /// Their own cluster would be a second one: the founder may have made the first.
-    private static void othersWait(RegistryMode mode, Scenario scenario, List<ClusterNode> others, Blow blow) {
+    private static void othersWait(RegistryMode mode, Scenario scenario, List<TestNode> others, Blow blow) {
         var formed = mode.get("cluster");
         if (blow != Blow.PAUSED) { // one that is paused may lead
             seen(
@@ -166,7 +166,7 @@ abstract class FounderCrashContract {
         Eventually.throughout(
                 blow == Blow.PAUSED ? LEASE_MAX : STEADY,
                 "nobody founds another cluster",
-                () -> mode.get("cluster").equals(formed) && others.stream().noneMatch(ClusterNode::ready));
+                () -> mode.get("cluster").equals(formed) && others.stream().noneMatch(TestNode::ready));
         assertThat(formed.orElseThrow()).contains("\"formed\"");
     }
 
@@ -177,7 +177,7 @@ abstract class FounderCrashContract {
     }
 
     /// As `rqlited doctor -forget-cluster` does.
-    private static void aPersonForgetsTheCluster(RegistryMode mode, ClusterNode founder) {
+    private static void aPersonForgetsTheCluster(RegistryMode mode, TestNode founder) {
         seen(
                 FORMED_MAX,
                 () -> "it waits, too" + founder.told(),

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.rqlite.it.FormingNode;
+import org.rqlite.it.TestNode;
 import org.rqlite.it.cluster.Json;
 
 /// What an rqlite has left in the store, whose keys have no end, before nodes with empty disks come (K3).
@@ -20,15 +20,15 @@ abstract class LeftKeysContract {
     @Test
     void othersNameTheKeyAndTheNodeThatItNamesFoundsAnew() {
         try (var mode = start();
-                var named = new FormingNode("1", home);
-                var other = new FormingNode("2", home)) {
+                var named = new TestNode("1", home);
+                var other = new TestNode("2", home)) {
             var left = "{\"id\":\"1\",\"api_addr\":\"http://" + named.api() + "\",\"addr\":\"" + named.raft() + "\"}";
             mode.put("leader", left);
 
-            other.launch(flags(mode))
+            other.launchWith(flags(mode))
                     .awaitLog(
                             "the key test/leader says " + left + "; if that cluster is gone for good, delete the key");
-            named.launch(flags(mode)).awaitReady();
+            named.launchWith(flags(mode)).awaitReady();
             other.awaitReady();
 
             assertThat(mode.get("cluster").orElseThrow()).contains("\"founder\":\"1\"", "\"formed\"");
@@ -37,8 +37,8 @@ abstract class LeftKeysContract {
     }
 
     /// With their units: durations are whole nanoseconds, times RFC 3339.
-    private static void showsTheKeysOfRqlite(RegistryMode mode, FormingNode node) {
-        var disco = Json.parse(node.get("/status?key=disco"));
+    private static void showsTheKeysOfRqlite(RegistryMode mode, TestNode node) {
+        var disco = Json.parse(node.client().body("/status?key=disco"));
         assertThat(disco.at("mode").text()).isEqualTo(mode.mode());
         assertThat(disco.at("register_interval").text()).isEqualTo("1000000000");
         assertThat(disco.at("report_interval").text()).isEqualTo("1000000000");

@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.rqlite.it.cluster.ClusterNode;
+import org.rqlite.it.TestNode;
 import org.rqlite.testkit.Elapsed;
 import org.rqlite.testkit.Eventually;
 
@@ -41,12 +41,12 @@ abstract class RegistryOutageContract {
     private static Duration formsOnceTheStoreIsUp(RegistryMode mode, Scenario scenario) {
         mode.server().kill();
         var nodes = scenario.cluster().nodes();
-        nodes.forEach(ClusterNode::launch);
+        nodes.forEach(TestNode::launch);
         Eventually.await(
                 KEY_MAX,
                 () -> "each says that the store is down" + scenario.cluster().told(),
                 () -> nodes.stream().allMatch(node -> node.log().contains("failed to get leader: ")));
-        assertThat(nodes).noneMatch(ClusterNode::ready);
+        assertThat(nodes).noneMatch(TestNode::ready);
         mode.server().restart();
         return Elapsed.of(() -> {
             scenario.whole();

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.rqlite.it.cluster.ClusterNode;
+import org.rqlite.it.TestNode;
 import org.rqlite.it.cluster.ReadLevel;
 import org.rqlite.it.cluster.TestCluster;
 import org.rqlite.testkit.Eventually;
@@ -43,7 +43,7 @@ final class Scenario implements AutoCloseable {
     ///
     /// @return how long it took once all answered
     Duration allAtOnce() {
-        cluster.nodes().forEach(ClusterNode::launch);
+        cluster.nodes().forEach(TestNode::launch);
         return whole();
     }
 
@@ -65,7 +65,7 @@ final class Scenario implements AutoCloseable {
 
     /// Stops all in order, then starts all.
     Duration restartAll() {
-        cluster.nodes().forEach(ClusterNode::terminate);
+        cluster.nodes().forEach(TestNode::terminate);
         return allAtOnce();
     }
 
@@ -105,7 +105,7 @@ final class Scenario implements AutoCloseable {
         Eventually.await(
                 READY_MAX,
                 () -> "all ready" + cluster.told(),
-                () -> cluster.nodes().stream().allMatch(ClusterNode::ready));
+                () -> cluster.nodes().stream().allMatch(TestNode::ready));
         var took = Duration.ofNanos(System.nanoTime() - start);
         Eventually.passes(() -> {
             assertThat(ids()).hasSize(1).doesNotContain("");

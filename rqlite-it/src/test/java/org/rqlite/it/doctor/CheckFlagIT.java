@@ -9,23 +9,23 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.rqlite.it.FormingNode;
+import org.rqlite.it.TestNode;
 
 /// `-check` has a node look before it starts: an error stops it, a warning does not.
 class CheckFlagIT {
     @TempDir
     Path home;
 
-    private List<FormingNode> nodes;
+    private List<TestNode> nodes;
 
     @BeforeEach
     void place() {
-        nodes = FormingNode.three(home);
+        nodes = TestNode.three(home);
     }
 
     @AfterEach
     void stop() {
-        nodes.forEach(FormingNode::close);
+        nodes.forEach(TestNode::close);
     }
 
     @Test
@@ -33,7 +33,7 @@ class CheckFlagIT {
         var silent = nodes.get(1).raft();
         var node = nodes.getFirst();
 
-        node.launch("-check", "-bootstrap-expect", "1", "-join", node.raft() + "," + silent)
+        node.launchWith("-check", "-bootstrap-expect", "1", "-join", node.raft() + "," + silent)
                 .awaitReady();
 
         assertThat(node.log()).contains("[WARN] check WARNING  join: " + silent + ": nobody answers; cure: start");
@@ -41,11 +41,10 @@ class CheckFlagIT {
 
     @Test
     void doesNotStartOnAnError() {
-        var running = nodes.get(1).launch().awaitReady();
-        try (var twin = new FormingNode(running.id(), home.resolve("other"))) {
-            assertThat(twin.data().getParent().toFile().mkdirs()).isTrue();
+        var running = nodes.get(1).start();
+        try (var twin = new TestNode(running.id(), home.resolve("other"))) {
 
-            assertThat(twin.launch("-check", "-join", running.raft()).awaitExit())
+            assertThat(twin.launchWith("-check", "-join", running.raft()).awaitExit())
                     .isEqualTo(1);
 
             assertThat(twin.log())

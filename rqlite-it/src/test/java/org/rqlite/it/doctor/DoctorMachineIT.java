@@ -10,8 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.rqlite.it.FormingNode;
 import org.rqlite.it.Strace;
+import org.rqlite.it.TestNode;
 import org.rqlite.it.fault.SmallDisk;
 import org.rqlite.testkit.Ports;
 
@@ -51,7 +51,7 @@ class DoctorMachineIT {
 
     @Test
     void findsTheFolderOfANodeThatRuns() {
-        try (var node = new FormingNode("1", temp).launch().awaitReady()) {
+        try (var node = new TestNode("1", temp).start()) {
             Doctor.HERE
                     .asked(flags(node.data()))
                     .hasWarning("data-folder", "is in use by process " + node.pid())

@@ -10,18 +10,18 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
-import org.rqlite.it.FormingNode;
+import org.rqlite.it.TestNode;
 import org.rqlite.it.fault.FakeClock;
 import org.rqlite.testkit.Ports;
 
 /// The doctor finds what is wrong between a node and those that `-join` names; the other node is a real one.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DoctorPeersIT {
-    private FormingNode running;
+    private TestNode running;
 
     @BeforeAll
     void start(@TempDir Path home) {
-        running = new FormingNode("1", home).launch().awaitReady();
+        running = new TestNode("1", home).start();
     }
 
     @AfterAll
@@ -63,8 +63,8 @@ class DoctorPeersIT {
 
     @Test
     void findsANodeOfAnotherCluster() {
-        try (var other = new FormingNode("2", temp)) {
-            other.launch().awaitReady().terminate(); // founds a cluster of its own
+        try (var other = new TestNode("2", temp)) {
+            other.start().terminate(); // founds a cluster of its own
 
             Doctor.HERE
                     .asked(List.of("-join", running.raft(), other.data().toString()))

@@ -21,24 +21,22 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.rqlite.it.FormingNode;
-import org.rqlite.it.NodeClient;
 import org.rqlite.it.TestNode;
 import org.rqlite.it.fault.Command;
 
 /// The commands of `docs/operating/migration.md` and `backup.md`, as written; the first on what rqlite leaves and
 /// answers.
 class MigrationGuideIT {
-    private static final List<List<String>> ROWS = List.of(List.of("\"fiona\""), List.of("\"sinead\""));
+    private static final List<List<String>> ROWS = List.of(List.of("fiona"), List.of("sinead"));
 
     @TempDir
     Path home;
 
-    private FormingNode node;
+    private TestNode node;
 
     @BeforeEach
     void place() {
-        node = new FormingNode("1", home);
+        node = new TestNode("1", home);
     }
 
     @AfterEach
@@ -65,8 +63,8 @@ class MigrationGuideIT {
 
         type("From a stopped node, in its place", Map.of("DATA", node.data().toString(), "ID", node.id()));
 
-        node.launch().awaitReady();
-        assertThat(new NodeClient(node.api()).query("SELECT name FROM foo")).isEqualTo(ROWS);
+        node.start();
+        assertThat(node.client().query("SELECT name FROM foo")).isEqualTo(ROWS);
         assertThat(names(node.data().resolve("replaced-1")))
                 .contains("raft.db", "raft", "wsnapshots", "db.sqlite", "db.sqlite-wal");
 
@@ -80,14 +78,13 @@ class MigrationGuideIT {
     void aRunningClustersDatabaseIsCopied() throws Exception {
         var rqlite = home.resolve("rqlite");
         RqliteFolder.make(rqlite);
-        node.launch().awaitReady();
+        node.start();
         var old = serving(rqlite);
         try {
             var from = "127.0.0.1:" + old.getAddress().getPort();
             for (var time = 0; time < 2; time++) { // the rehearsal and the day itself
                 type("From a running cluster, with little downtime", Map.of("OLD", from, "NEW", node.api()));
-                assertThat(new NodeClient(node.api()).query("SELECT name FROM foo"))
-                        .isEqualTo(ROWS);
+                assertThat(node.client().query("SELECT name FROM foo")).isEqualTo(ROWS);
             }
             node.awaitLog("[store] ").awaitLog("load done, bytes=8192 time=");
         } finally {
@@ -97,7 +94,7 @@ class MigrationGuideIT {
 
     @Test
     void aBackupIsRestoredAndARefusalIsExplained() throws Exception {
-        var client = new NodeClient(node.launch().awaitReady().api());
+        var client = node.start().client();
         client.execute("CREATE TABLE foo (id INTEGER PRIMARY KEY, name TEXT)");
         client.execute("INSERT INTO foo(name) VALUES('fiona'), ('sinead')");
         // where documents have a node

@@ -9,8 +9,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.rqlite.it.NodeClient;
 import org.rqlite.it.TestNode;
+import org.rqlite.it.cluster.SqlClient;
 import org.rqlite.it.container.EntryPoint;
 import org.rqlite.testkit.Eventually;
 
@@ -30,9 +30,9 @@ final class Pod {
 
     private final Process process;
     private final Path log;
-    private final NodeClient client;
+    private final SqlClient client;
 
-    private Pod(Process process, Path log, NodeClient client) {
+    private Pod(Process process, Path log, SqlClient client) {
         this.process = process;
         this.log = log;
         this.client = client;
@@ -80,13 +80,13 @@ final class Pod {
             environment.remove("KUBERNETES_SERVICE_HOST"); // no delay: there is no cache of names
             environment.put("DATA_DIR", place.volume.resolve("data").toString());
             environment.put("RQLITED_JAVA_OPTS", String.join(" ", TestNode.javaOptions()));
-            return new Pod(builder.start(), log, new NodeClient(place.address + ":4001"));
+            return new Pod(builder.start(), log, SqlClient.of(place.address + ":4001"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    NodeClient client() {
+    SqlClient client() {
         return client;
     }
 
@@ -94,11 +94,7 @@ final class Pod {
     ///
     /// @param path from the manifest
     boolean passes(String path) {
-        try {
-            return client.get(path, Duration.ofSeconds(2)).statusCode() == 200;
-        } catch (IOException _) {
-            return false;
-        }
+        return client.status(path) == 200;
     }
 
     void awaitPasses(String path) {

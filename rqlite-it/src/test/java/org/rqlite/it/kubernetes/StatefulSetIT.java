@@ -4,6 +4,7 @@ package org.rqlite.it.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -142,11 +143,8 @@ class StatefulSetIT {
     }
 
     private static String nodes(Pod pod) {
-        try {
-            return pod.client().get("/nodes", Duration.ofSeconds(10)).body();
-        } catch (IOException _) {
-            return "";
-        }
+        var client = pod.client();
+        return client.ask(client.get("/nodes")).map(HttpResponse::body).orElse("");
     }
 
     private static long millis(long nanos) {
