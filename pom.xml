@@ -94,8 +94,8 @@
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
     <!-- processes that share a module's test classes; more than one where tests mostly wait -->
     <test.forks>1</test.forks>
-    <!-- the tag of those that rqlite-long-tests runs instead -->
-    <test.elsewhere/>
+    <!-- the tags that the main run of a module's tests leaves out -->
+    <test.excluded>alone</test.excluded>
   </properties>
 
   <dependencyManagement>
@@ -517,7 +517,7 @@
           <configuration>
             <argLine>@{argLine} -Djava.util.logging.config.file=${maven.multiModuleProjectDirectory}/config/test-logging.properties -XX:+UseSerialGC ${test.jit} --enable-native-access=${test.native} --sun-misc-unsafe-memory-access=allow ${test.jvm}</argLine>
             <forkCount>${test.forks}</forkCount>
-            <excludedGroups>${test.elsewhere}</excludedGroups>
+            <excludedGroups>${test.excluded}</excludedGroups>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <environmentVariables>
               <!-- or Testcontainers looks for images of its own in a registry: to clean up, and to find its engine -->
@@ -684,14 +684,52 @@
 
   <profiles>
     <profile>
-      <!-- ./dev test: long unit tests run beside the integration tests, not before them -->
-      <id>long-tests-beside</id>
-      <modules>
-        <module>rqlite-long-tests</module>
-      </modules>
+      <!-- ./dev test and ./dev check -->
+      <id>quick-tier</id>
+      <activation>
+        <property>
+          <name>rqlite.tier</name>
+          <value>quick</value>
+        </property>
+      </activation>
       <properties>
-        <test.elsewhere>long</test.elsewhere>
+        <test.excluded>full,alone</test.excluded>
+        <jacoco.skip>true</jacoco.skip>
       </properties>
+    </profile>
+    <profile>
+      <!-- ./dev test with the option "full", and Maven by itself: tests that measure time follow the others, one by one -->
+      <id>full-tier</id>
+      <activation>
+        <property>
+          <name>rqlite.tier</name>
+          <value>!quick</value>
+        </property>
+      </activation>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-surefire-plugin</artifactId>
+              <executions>
+                <execution>
+                  <id>alone</id>
+                  <goals>
+                    <goal>test</goal>
+                  </goals>
+                  <configuration>
+                    <groups>alone</groups>
+                    <excludedGroups combine.self="override"/>
+                    <forkCount>1</forkCount>
+                    <reportNameSuffix>alone</reportNameSuffix>
+                  </configuration>
+                </execution>
+              </executions>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
     </profile>
     <profile>
       <!-- ./dev install: what others get beside a jar (A22) -->

@@ -18,11 +18,9 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <jacoco.skip>true</jacoco.skip> <!-- no classes of its own to report on -->
     <test.forks>2</test.forks>
-    <!-- of nodes that live for seconds, whose compilers would take half of the machine: not the second one, nothing compiled
-         beforehand from the AOT cache's profiles or by warming up, and the cache where it asks to be -->
-    <test.nodes>${test.jit} -Drqlite.warm-up=false -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining -XX:ArchiveRelocationMode=0</test.nodes>
-    <!-- and of those that do little work besides: the first compiler late -->
-    <test.nodes.calm>-XX:Tier3InvocationThreshold=1000 -XX:Tier3MinInvocationThreshold=500 -XX:Tier3CompileThreshold=5000</test.nodes.calm>
+    <!-- of nodes that live for seconds, whose compilers would take half of the machine: the first one late, not the second one,
+         nothing compiled beforehand from the AOT cache's profiles or by warming up, and the cache where it asks to be -->
+    <test.nodes>${test.jit} -Drqlite.warm-up=false -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining -XX:ArchiveRelocationMode=0 -XX:Tier3InvocationThreshold=1000 -XX:Tier3MinInvocationThreshold=500 -XX:Tier3CompileThreshold=5000</test.nodes>
   </properties>
 
   <dependencies>
@@ -126,7 +124,7 @@
         <configuration>
           <argLine>-XX:+UseSerialGC --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${test.jit}</argLine>
           <trimStackTrace>false</trimStackTrace>
-          <!-- the long ones do not come last, and those that wait for registries run while rqlite-long-tests has work to do -->
+          <!-- the long ones do not come last -->
           <runOrder>reversealphabetical</runOrder>
         </configuration>
         <executions>
@@ -138,32 +136,10 @@
             <configuration>
               <!-- with their nodes they keep two processors busy; with more, nodes starve and miss their deadlines -->
               <forkCount>2</forkCount>
-              <excludedGroups>alone,heavy</excludedGroups>
-              <systemPropertyVariables>
-                <rqlite.jvm>${test.nodes} ${test.nodes.calm}</rqlite.jvm>
-              </systemPropertyVariables>
-            </configuration>
-          </execution>
-          <execution>
-            <id>heavy</id>
-            <goals>
-              <goal>integration-test</goal>
-            </goals>
-            <configuration>
-              <forkCount>2</forkCount>
-              <groups>heavy</groups>
+              <excludedGroups>${test.excluded}</excludedGroups>
               <systemPropertyVariables>
                 <rqlite.jvm>${test.nodes}</rqlite.jvm>
               </systemPropertyVariables>
-            </configuration>
-          </execution>
-          <execution>
-            <id>alone</id>
-            <goals>
-              <goal>integration-test</goal>
-            </goals>
-            <configuration>
-              <groups>alone</groups>
             </configuration>
           </execution>
           <execution>
@@ -176,4 +152,37 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>full-tier</id>
+      <activation>
+        <property>
+          <name>rqlite.tier</name>
+          <value>!quick</value>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- these nodes run as users' nodes do -->
+                <id>alone</id>
+                <goals>
+                  <goal>integration-test</goal>
+                </goals>
+                <configuration>
+                  <groups>alone</groups>
+                  <reportNameSuffix>alone</reportNameSuffix>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

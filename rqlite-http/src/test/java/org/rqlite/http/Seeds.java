@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.http;
 
+import org.rqlite.testkit.Tier;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
 import java.util.stream.LongStream;
@@ -12,7 +13,7 @@ public final class Seeds {
     /// The seeds to try.
     public static LongStream first(int count) {
         var told = Long.getLong("rqlite.seed");
-        return told == null ? LongStream.range(0, count) : LongStream.of(told);
+        return told == null ? LongStream.range(0, Tier.seeds(count)) : LongStream.of(told);
     }
 
     /// The luck of a seed.

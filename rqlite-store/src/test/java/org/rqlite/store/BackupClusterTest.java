@@ -20,7 +20,7 @@ import org.rqlite.api.Backup.Form;
 import org.rqlite.api.LeaderNotFoundException;
 
 /// Backups that other nodes than the leader are asked for.
-@Tag("long")
+@Tag("full")
 class BackupClusterTest {
     private static final String SUM = "SELECT count(*)||' '||sum(length(x)) FROM t";
 

@@ -33,7 +33,7 @@ import org.rqlite.api.SnapshotResult;
 import org.rqlite.testkit.Eventually;
 
 /// Backups of the only node of a cluster.
-@Tag("long")
+@Tag("full")
 class BackupTest {
     private static final String ROWS = "SELECT count(*) FROM t";
 

@@ -13,7 +13,7 @@ import org.rqlite.store.wait.Polling;
 
 /// How followers learn what is committed when no further entry follows. A heartbeat would tell them after many
 /// seconds here.
-@Tag("long")
+@Tag("full")
 class CommitNewsTest {
     private static final Duration SOON = Duration.ofMillis(1500);
     private static final Duration LATE = Duration.ofSeconds(8);

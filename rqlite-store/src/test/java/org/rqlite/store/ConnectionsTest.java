@@ -14,7 +14,7 @@ import org.rqlite.api.NodeReport;
 import org.rqlite.store.raft.RaftConfig;
 
 /// Connections between nodes that are slow, or lead to another node than was meant.
-@Tag("long")
+@Tag("full")
 class ConnectionsTest {
     private static final Duration PATIENT = Duration.ofSeconds(4);
 

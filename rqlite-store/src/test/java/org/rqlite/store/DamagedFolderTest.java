@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.rqlite.testkit.Eventually;
 
 /// A whole store, real Ratis included, started on folders that a crash or a failing disk left.
-@Tag("long")
+@Tag("full")
 class DamagedFolderTest {
     private static final String COUNT = "SELECT count(*) FROM t";
 

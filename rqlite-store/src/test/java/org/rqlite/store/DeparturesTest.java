@@ -20,7 +20,7 @@ import org.rqlite.api.Readiness;
 import org.rqlite.api.RefusedException;
 
 /// Members that leave, and leaders that step down.
-@Tag("long")
+@Tag("full")
 class DeparturesTest {
     private static final Duration WAIT = Duration.ofSeconds(20);
     private static final Duration HAND_OVER = Duration.ofSeconds(10); // the longest, whatever is asked for

@@ -12,7 +12,7 @@ import org.rqlite.api.OverloadedException;
 import org.rqlite.testkit.Eventually;
 
 /// One voter of three whose disk has nothing left but its reserve.
-@Tag("long")
+@Tag("full")
 class DiskReserveClusterTest {
     @TempDir
     Path folder;

@@ -15,7 +15,7 @@ import org.rqlite.api.LeaderNotFoundException;
 import org.rqlite.api.Readiness;
 
 /// Nodes that found a cluster together (F1-F6, I7), in one process.
-@Tag("long")
+@Tag("full")
 class FormationTest {
     private static final Duration WAIT = Duration.ofSeconds(10);
 

@@ -31,7 +31,7 @@ import org.rqlite.api.Request;
 import org.rqlite.api.Statement;
 
 /// Requests that other nodes than the leader are asked for; one healthy cluster for all.
-@Tag("long")
+@Tag("full")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ForwardingClusterTest {
     @TempDir

@@ -17,7 +17,7 @@ import org.rqlite.api.Readiness;
 import org.rqlite.testkit.Ports;
 
 /// Nodes that come to a cluster which is there: new ones, old ones at other places, and those that must stay out.
-@Tag("long")
+@Tag("full")
 class JoiningTest {
     private static final Duration WAIT = Duration.ofSeconds(20);
 

@@ -22,7 +22,7 @@ import org.rqlite.api.Request;
 import org.rqlite.api.StaleReadException;
 
 /// What is served, and what is not, while the leader is gone or cut off.
-@Tag("long")
+@Tag("full")
 class LeaderLossTest {
     @TempDir
     Path folder;

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.rqlite.api.LeaderNotFoundException;
 
 /// Reads at a node that has no vote.
-@Tag("long")
+@Tag("full")
 class LearnerReadTest {
     @TempDir
     Path folder;

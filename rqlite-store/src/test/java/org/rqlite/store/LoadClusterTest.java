@@ -23,7 +23,7 @@ import org.rqlite.api.RefusedException;
 import org.rqlite.testkit.Eventually;
 
 /// Databases that are loaded into a cluster.
-@Tag("long")
+@Tag("full")
 class LoadClusterTest {
     private static final String ROWS = "SELECT count(*)||' '||sum(length(x)) FROM u";
     private static final Duration LONG = Duration.ofSeconds(20);

@@ -32,7 +32,7 @@ import org.rqlite.api.SinkClosedException;
 import org.rqlite.testkit.Eventually;
 
 /// Databases that are loaded into the only node of a cluster.
-@Tag("long")
+@Tag("full")
 class LoadTest {
     private static final String ROWS = "SELECT count(*)||' '||sum(length(x)) FROM u";
     private static final Map<String, UnaryOperator<Path>> FAULTS = Map.ofEntries(

@@ -18,7 +18,7 @@ import org.rqlite.store.raft.timing.RatisTimers;
 import org.rqlite.testkit.Eventually;
 
 /// What real stores measure of their logs.
-@Tag("long")
+@Tag("full")
 class LogTimesTest {
     private static final String SYNC = "rqlite_raft_fsync_seconds";
     private static final String APPEND = "rqlite_raft_append_seconds";

@@ -24,7 +24,7 @@ import org.rqlite.store.disk.NewcomerMark;
 import org.rqlite.store.raft.RaftConfig;
 
 /// A member whose database is gone while its log begins after the first entry: the log alone cannot make it anew (S11).
-@Tag("long")
+@Tag("full")
 class LostDatabaseTest {
     private static final Statement ROW = Statement.of("INSERT INTO t VALUES(1)");
     private static final Statement LARGE_ROW = LargeEntry.insert("t", 1);

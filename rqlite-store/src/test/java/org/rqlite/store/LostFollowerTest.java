@@ -12,7 +12,7 @@ import org.rqlite.store.raft.RaftConfig;
 import org.rqlite.store.wait.Polling;
 
 /// What a node that is gone costs the one that leads.
-@Tag("long")
+@Tag("full")
 class LostFollowerTest {
     private static final int LOOKS = 3_000;
 

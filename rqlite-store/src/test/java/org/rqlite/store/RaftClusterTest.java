@@ -25,7 +25,7 @@ import org.rqlite.store.wait.Polling;
 import org.rqlite.testkit.Eventually;
 
 /// Three real nodes with real SQLite in one JVM.
-@Tag("long")
+@Tag("full")
 @Execution(ExecutionMode.SAME_THREAD) // three nodes keep a small machine busy
 class RaftClusterTest {
     private static final Duration SHORT = Duration.ofSeconds(5);

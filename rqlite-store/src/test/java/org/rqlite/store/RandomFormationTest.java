@@ -19,7 +19,7 @@ import org.rqlite.testkit.Seeds;
 ///
 /// One cluster at a time: gRPC has one registry of resolvers and shared threads for the JVM, so a node of one cluster
 /// might look for its peer in the address book of another.
-@Tag("long")
+@Tag("full")
 class RandomFormationTest {
     @TempDir
     Path folder;

@@ -40,7 +40,7 @@ import org.rqlite.store.disk.SnapshotOutcome;
 
 /// The real engine under the real markers: a snapshot at any entry, then the rest of the log, equals the
 /// whole log.
-@Tag("long")
+@Tag("full")
 class ReplayPropertyTest {
     private static final int REQUESTS = 24;
     private static final List<String> SCHEMA = List.of(

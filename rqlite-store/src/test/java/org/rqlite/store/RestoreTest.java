@@ -18,7 +18,7 @@ import org.rqlite.api.Readiness;
 import org.rqlite.api.RefusedException;
 
 /// The first database of a cluster.
-@Tag("long")
+@Tag("full")
 class RestoreTest {
     private static final String TABLES = "SELECT group_concat(name) FROM sqlite_schema";
 

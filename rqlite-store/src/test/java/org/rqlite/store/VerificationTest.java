@@ -20,7 +20,7 @@ import org.rqlite.api.Verification.State;
 import org.rqlite.store.disk.ForgedDatabase;
 
 /// Databases that differ although each is sound by itself.
-@Tag("long")
+@Tag("full")
 class VerificationTest {
     private static final Duration WAIT = Duration.ofSeconds(60);
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.support.ParameterDeclarations;
 @ArgumentsSource(Seeds.Provider.class)
 @ParameterizedTest(name = "seed {0}")
 public @interface Seeds {
-    /// How many seeds.
+    /// How many seeds the full tier tries; see [Tier#seeds].
     ///
     /// @return at least 1
     int value();
@@ -35,7 +35,7 @@ public @interface Seeds {
             var given = Long.getLong("rqlite.seed");
             var count =
                     context.getRequiredTestMethod().getAnnotation(Seeds.class).value();
-            var seeds = given == null ? LongStream.rangeClosed(1, count) : LongStream.of(given);
+            var seeds = given == null ? LongStream.rangeClosed(1, Tier.seeds(count)) : LongStream.of(given);
             return seeds.mapToObj(
                     seed -> Arguments.of(Named.of(Long.toString(seed), (RandomGenerator) new SplittableRandom(seed))));
         }

@@ -10,7 +10,7 @@ import org.rqlite.disco.testkit.RegistryContract;
 import org.rqlite.disco.testkit.Subject;
 
 /// The same as with a process, with Consul in a container; the leases beside the others.
-@Tag("long")
+@Tag("full")
 class ConsulContainerTest {
     @Nested
     class Keys extends RegistryContract {

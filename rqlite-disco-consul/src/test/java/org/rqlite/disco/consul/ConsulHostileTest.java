@@ -24,7 +24,7 @@ import org.rqlite.testkit.Elapsed;
 import org.rqlite.testkit.Eventually;
 
 /// What answers is not Consul, or not one to be believed.
-@Tag("long")
+@Tag("full")
 class ConsulHostileTest {
     private static final String OK = "HTTP/1.1 200 OK\r\nX-Consul-Index: 7\r\n";
     private static final Duration LONGEST_CALL = Duration.ofMillis(10_500);

@@ -17,7 +17,7 @@ import org.rqlite.disco.testkit.TakenLog;
 import org.rqlite.testkit.Eventually;
 
 /// Real Consuls that make sessions otherwise than a new one does.
-@Tag("long")
+@Tag("full")
 class ConsulSessionTest {
     private static final String PACKAGE = ConsulSessionTest.class.getPackageName();
 

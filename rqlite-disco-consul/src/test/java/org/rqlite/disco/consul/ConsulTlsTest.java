@@ -24,7 +24,7 @@ import org.rqlite.disco.testkit.FirstAnswer;
 import org.rqlite.testkit.Authority;
 
 /// A real Consul that takes clients with a certificate of its own authority only.
-@Tag("long")
+@Tag("full")
 class ConsulTlsTest {
     @TempDir
     static Path folder;

@@ -10,7 +10,7 @@ import org.rqlite.disco.testkit.RegistryContract;
 import org.rqlite.disco.testkit.Subject;
 
 /// The same as with a process, with etcd in a container; the leases beside the others.
-@Tag("long")
+@Tag("full")
 class EtcdContainerTest {
     @Nested
     class Keys extends RegistryContract {

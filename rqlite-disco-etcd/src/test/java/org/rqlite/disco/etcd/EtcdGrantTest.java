@@ -18,7 +18,7 @@ import org.rqlite.disco.testkit.TakenLog;
 import org.rqlite.testkit.Eventually;
 
 /// Real etcds that grant logins and leases otherwise than they were asked for.
-@Tag("long")
+@Tag("full")
 class EtcdGrantTest {
     private static final String PACKAGE = EtcdGrantTest.class.getPackageName();
 

@@ -5,7 +5,7 @@ import org.junit.jupiter.api.Tag;
 import org.rqlite.disco.testkit.LeaseContract;
 import org.rqlite.disco.testkit.Subject;
 
-@Tag("long")
+@Tag("full")
 class EtcdLeaseTest extends LeaseContract {
     @Override
     protected Subject start() {

@@ -23,7 +23,7 @@ import org.rqlite.testkit.Elapsed;
 import org.rqlite.testkit.Eventually;
 
 /// A real etcd with users.
-@Tag("long")
+@Tag("full")
 class EtcdLoginTest {
     private static final String USER = ", \"username\": \"user\", \"password\": \"secret\"";
     // whatever is tried again is so until its time is over, a little less than 6 s

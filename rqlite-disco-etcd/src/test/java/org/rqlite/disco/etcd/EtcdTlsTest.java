@@ -25,7 +25,7 @@ import org.rqlite.testkit.Authority;
 import org.rqlite.testkit.Elapsed;
 
 /// A real etcd that takes clients with a certificate of its own authority only.
-@Tag("long")
+@Tag("full")
 class EtcdTlsTest {
     @TempDir
     static Path folder;

@@ -17,7 +17,7 @@ import org.rqlite.engine.log.LoggedRequest;
 
 /// How requests are grouped shows nowhere (A4, I2): 200 seeds, applied one by one, in groups of 7 and in
 /// groups of 64; `-Drqlite.seeds=` tries more.
-@Tag("long")
+@Tag("full")
 class GroupingPropertyTest {
     private static final int SEEDS_PER_ROUND = Math.max(1, Integer.getInteger("rqlite.seeds", 200) / 10);
     private static final int REQUESTS = 100;

@@ -18,7 +18,7 @@ import org.rqlite.it.TestNode;
 import org.rqlite.testkit.Eventually;
 
 /// Backups of a cluster, as a client gets them.
-@Tag("heavy") // clients that stand still, for half a minute
+@Tag("full")
 class BackupIT {
     private static final Duration HOLD_MAX = Duration.ofSeconds(75); // 30 s for a write, as much for the patience of it
     private static final int MEGABYTES = 40;

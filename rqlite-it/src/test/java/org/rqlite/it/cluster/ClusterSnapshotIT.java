@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.rqlite.testkit.Eventually;
 
 /// Snapshots of a cluster's nodes, and nodes that need one.
-@Tag("heavy") // many nodes, for minutes
+@Tag("full")
 class ClusterSnapshotIT {
     /// The original applied entries twice here: its clean mark was written before the snapshot was published.
     @Test

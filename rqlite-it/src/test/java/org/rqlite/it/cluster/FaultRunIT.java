@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 ///
 /// `-Drqlite.faults=1000` for the long form, `-Drqlite.seed=` to draw the same faults again,
 /// `-Drqlite.fault-kinds=PAUSE` to look into one kind.
-@Tag("heavy") // many nodes, for minutes
+@Tag("full")
 class FaultRunIT {
     @Test
     void threeNodesBehindProxiesLoseNothingI1(@TempDir Path folder) throws IOException {

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// As [FaultRunIT], on five nodes each of which is a host of its own; the short form strikes once with each kind of
 /// fault.
-@Tag("heavy") // many nodes, for minutes
+@Tag("full")
 class FaultRunOfFiveIT {
     @Test
     void fiveNodesInNamespacesLoseNothingI1(@TempDir Path folder) throws IOException {

@@ -25,7 +25,7 @@ import org.rqlite.testkit.Eventually;
 /// is there (I7, F1-F6, S1), also after a power cut right then.
 ///
 /// `-Drqlite.formations=200` for the long form, `-Drqlite.seed=` to repeat a run.
-@Tag("heavy") // many nodes, for minutes
+@Tag("full")
 class FormationIT {
     private static final int SHORT_FORM = 10;
     private static final int SHORT_FORM_ON_HOSTS = 2; // most of what may happen is the same in any network

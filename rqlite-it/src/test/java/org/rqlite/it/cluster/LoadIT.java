@@ -19,7 +19,7 @@ import org.rqlite.it.TestNode;
 import org.rqlite.testkit.Eventually;
 
 /// Databases that are loaded into a cluster, as a client does it.
-@Tag("heavy") // the disk
+@Tag("full")
 class LoadIT {
     private static final int MEGABYTES = Integer.getInteger("rqlite.load.megabytes", 40);
     private static final String LOADED = "200 {\"results\":[]}";

@@ -12,7 +12,7 @@ import org.rqlite.it.Distribution;
 import org.rqlite.it.TestNode;
 
 /// Three nodes of an earlier build get this one, one after the other, while clients write and read through all of them.
-@Tag("heavy")
+@Tag("full")
 class RollingUpgradeIT {
     private static final int CLIENTS = 8;
 

@@ -16,7 +16,7 @@ import org.rqlite.store.disk.MarkerFiles.Found;
 ///
 /// A crash is imitated by copying the folder; half of the time all is damaged that nobody had forced, as a power cut
 /// may do.
-@Tag("long")
+@Tag("full")
 class CrashPropertyTest {
     @TempDir
     Path temp;

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-@Tag("long")
+@Tag("full")
 class FoundingModelTest {
     private static final Set<Integer> NOBODY = Set.of();
     private static final Set<Integer> PAIR = Set.of(0, 1);
