@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.rqlite.api.Served;
 import org.rqlite.testkit.Elapsed;
@@ -83,6 +84,7 @@ class LifecycleTest {
         assertThatThrownBy(() -> new RawClient(node.address())).isInstanceOf(IOException.class);
     }
 
+    @Tag("alone")
     @Test
     void stopsAtOnceWithIdleConnections() throws IOException {
         var node = TestNode.start();
@@ -98,6 +100,7 @@ class LifecycleTest {
         }
     }
 
+    @Tag("alone")
     @Test
     void stopsAtOnceWhileItWarmsUp() throws IOException {
         var node = TestNode.start();

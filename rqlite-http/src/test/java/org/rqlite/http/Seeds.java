@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.http;
 
-import org.rqlite.testkit.Tier;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
 import java.util.stream.LongStream;
+import org.rqlite.testkit.Tier;
 
 /// Seeds for property tests: the same ones each time, or the one of `-Drqlite.seed=`.
 public final class Seeds {

@@ -8,6 +8,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.rqlite.api.ConsistencyLevel;
 import org.rqlite.api.LeaderNotFoundException;
@@ -66,6 +67,7 @@ class WarmUpTest {
         }
     }
 
+    @Tag("alone")
     @Test
     void endsAtOnceWhileItWaitsForAnswers() throws Exception {
         var begun = new CountDownLatch(3);

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rqlite.testkit.Eventually;
@@ -25,6 +26,7 @@ import org.rqlite.testkit.Eventually;
 /// Ten thousand clients that do nothing, two thousand that are slow, and one that takes 64 MB in small bites, on a heap
 /// of
 /// 160 MB: all others are served as ever (H12).
+@Tag("alone")
 class CrowdIT {
     private static final int IDLE = Math.clamp((filesMax() - 2000) * 4L / 5, 200, 10_000);
     private static final int SLOW = IDLE / 5;

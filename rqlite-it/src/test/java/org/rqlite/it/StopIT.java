@@ -12,11 +12,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.rqlite.testkit.Eventually;
 
 /// How a node stops, and what its exit status says.
-@Tag("alone") // it measures time
 class StopIT {
     @TempDir
     Path temp;
 
+    @Tag("alone")
     @Test
     void stopsWithinThreeSecondsWhenIdleAndExitsWithZero() {
         try (var node = new TestNode(temp.resolve("data")).start()) {

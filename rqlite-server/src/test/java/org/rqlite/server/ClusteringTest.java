@@ -13,6 +13,7 @@ import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.rqlite.api.Formation;
 import org.rqlite.api.NotOpenException;
@@ -42,6 +43,7 @@ class ClusteringTest {
                 .hasMessage("clustering failure: failed to join cluster: failed to join cluster");
     }
 
+    @Tag("alone")
     @Test
     void aSignalEndsItWhateverACallWaitsForM6() throws Exception {
         for (var expect : List.of(0, 3)) {

@@ -69,6 +69,7 @@ class DeparturesTest {
                 .hasMessageContaining("nobody");
     }
 
+    @Tag("alone")
     @Test
     void aHandOverThatCannotBeEndsWithItsTimeout() {
         var leader = cluster.awaitLeader();
@@ -82,6 +83,7 @@ class DeparturesTest {
         cluster.heal();
     }
 
+    @Tag("alone")
     @Test
     void aLeaderThatEndsHandsOver() {
         var leader = cluster.awaitLeader();

@@ -46,6 +46,7 @@ class LeaderLossTest {
         }
     }
 
+    @Tag("alone")
     @Test
     void i9WithoutALeaderEachLevelSaysSoInABoundedTime() {
         try (var cluster = StoreCluster.formed(folder, 3)) {

@@ -301,6 +301,7 @@ class RaftClusterTest {
         return cluster;
     }
 
+    @Tag("alone")
     @Test
     void leadershipIsHandedOverToTheMostUpToDateVoter() throws Exception {
         try (var cluster = calm().founded(3)) {

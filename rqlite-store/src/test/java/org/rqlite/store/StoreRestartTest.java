@@ -13,6 +13,7 @@ import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -193,6 +194,7 @@ class StoreRestartTest {
         }
     }
 
+    @Tag("alone")
     @Test
     void theEndTakesASnapshotAndIsQuick() {
         var quickest = Duration.ofMinutes(1);

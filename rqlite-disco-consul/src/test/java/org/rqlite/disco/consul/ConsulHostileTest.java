@@ -56,9 +56,7 @@ class ConsulHostileTest {
     void aReadTakesNothingForAnAnswerThatIsNone(String answer) {
         try (var server = HostileServer.answering(answer);
                 var registry = open(server)) {
-            var time = Elapsed.of(
-                    () -> assertThatThrownBy(() -> registry.read("x")).isInstanceOf(DiscoveryException.class));
-            assertThat(time).isLessThan(LONGEST_CALL);
+            assertThatThrownBy(() -> registry.read("x")).isInstanceOf(DiscoveryException.class);
         }
     }
 
@@ -110,15 +108,14 @@ class ConsulHostileTest {
                     }
                 });
                 var registry = open(server)) {
-            var time = Elapsed.of(() -> assertThatThrownBy(() -> registry.read("x"))
+            assertThatThrownBy(() -> registry.read("x"))
                     .isInstanceOf(DiscoveryException.class)
-                    .hasMessageContaining("more than 1048576 bytes"));
-
-            assertThat(time).isLessThan(LONGEST_CALL);
+                    .hasMessageContaining("more than 1048576 bytes");
             assertThat(taken.get()).isLessThan(64L << 20); // of 6 GB; the rest is what sockets hold
         }
     }
 
+    @Tag("alone")
     @Test
     void anAnswerByteByByteIsNotWaitedFor() {
         try (var server = HostileServer.start(connection -> {

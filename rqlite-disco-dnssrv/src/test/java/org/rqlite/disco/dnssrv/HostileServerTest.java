@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGeneratorFactory;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -99,6 +100,7 @@ class HostileServerTest {
         return Arguments.of(name, behaviour);
     }
 
+    @Tag("alone")
     @ParameterizedTest(name = "{0}")
     @MethodSource("lies")
     void endsInTimeAndIsWellAgain(String name, Behaviour behaviour) {
@@ -228,6 +230,7 @@ class HostileServerTest {
     }
 
     /// One target's server is dead: the others do not wait for it, and the call ends in time.
+    @Tag("alone")
     @Test
     void aTargetThatGetsNoAnswerKeepsNoOtherBack() {
         Behaviour half = query -> {

@@ -56,16 +56,19 @@ class EtcdLoginTest {
         }
     }
 
+    @Tag("alone")
     @Test
     void aWrongPasswordIsNamedAndNotTriedAgain() {
         refused("mine", ", \"username\": \"user\", \"password\": \"wrong\"", "authentication failed");
     }
 
+    @Tag("alone")
     @Test
     void aMissingLoginIsNamed() {
         refused("mine", "", "user name is empty");
     }
 
+    @Tag("alone")
     @Test
     void aKeyOfOthersIsNamed() {
         refused("theirs", USER, "permission denied");

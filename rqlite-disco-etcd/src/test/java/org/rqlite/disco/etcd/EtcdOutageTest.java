@@ -5,7 +5,7 @@ import org.junit.jupiter.api.Tag;
 import org.rqlite.disco.testkit.OutageContract;
 import org.rqlite.disco.testkit.Subject;
 
-@Tag("full")
+@Tag("alone")
 class EtcdOutageTest extends OutageContract {
     @Override
     protected Subject start() {

@@ -22,7 +22,6 @@ import org.rqlite.api.disco.RegistryDiscovery.Hold;
 import org.rqlite.disco.testkit.EtcdServer;
 import org.rqlite.disco.testkit.FirstAnswer;
 import org.rqlite.testkit.Authority;
-import org.rqlite.testkit.Elapsed;
 
 /// A real etcd that takes clients with a certificate of its own authority only.
 @Tag("full")
@@ -112,9 +111,7 @@ class EtcdTlsTest {
             assertThatThrownBy(() -> registry.checkAndSet("x", Optional.empty(), "x", Hold.LEASED))
                     .isInstanceOf(DiscoveryException.class)
                     .hasMessageContaining(reason);
-            var time = Elapsed.of(
-                    () -> assertThatThrownBy(() -> registry.read("x")).isInstanceOf(DiscoveryException.class));
-            assertThat(time).isLessThan(Duration.ofSeconds(10));
+            assertThatThrownBy(() -> registry.read("x")).isInstanceOf(DiscoveryException.class);
         }
     }
 

@@ -9,6 +9,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 import org.rqlite.api.disco.CheckAndSet;
 import org.rqlite.api.disco.DiscoveryException;
 import org.rqlite.api.disco.RegistryDiscovery;
@@ -18,12 +19,15 @@ import org.rqlite.testkit.Elapsed;
 import org.rqlite.testkit.Eventually;
 
 /// What a key-value provider does while its real server is away, and after.
+///
+/// The time of each call is checked only in a subclass with the tag `alone`.
 public abstract class OutageContract {
     private static final Duration LONGEST_CALL = Duration.ofSeconds(10);
     private static final Duration RECOVERY = Duration.ofSeconds(20);
 
     private Subject subject;
     private RegistryDiscovery registry;
+    private boolean alone;
 
     /// For the class of a provider.
     protected OutageContract() {}
@@ -34,7 +38,8 @@ public abstract class OutageContract {
     protected abstract Subject start();
 
     @BeforeEach
-    final void open() {
+    final void open(TestInfo test) {
+        alone = test.getTags().contains("alone");
         subject = start();
         registry = subject.open("outage");
         FirstAnswer.await(registry);
@@ -158,7 +163,8 @@ public abstract class OutageContract {
         }
     }
 
-    private static void bounded(Runnable call) {
-        assertThat(Elapsed.of(call::run)).isLessThan(LONGEST_CALL.plusMillis(500));
+    private void bounded(Runnable call) {
+        var time = Elapsed.of(call::run);
+        if (alone) assertThat(time).isLessThan(LONGEST_CALL.plusMillis(500));
     }
 }

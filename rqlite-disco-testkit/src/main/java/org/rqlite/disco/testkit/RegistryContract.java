@@ -24,6 +24,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.TestInstance;
@@ -281,6 +282,7 @@ public abstract class RegistryContract {
         }
     }
 
+    @Tag("alone")
     @Test
     void waitingEndsAtOnceWhenTheKeyDiffersAlready() {
         var version = set(Optional.empty(), "one", Hold.PERMANENT);
@@ -328,6 +330,7 @@ public abstract class RegistryContract {
         }
     }
 
+    @Tag("alone")
     @Test
     void waitingInVainEndsInTime() {
         var first = Optional.of(new VersionedValue("one", set(Optional.empty(), "one", Hold.PERMANENT)));

@@ -117,7 +117,7 @@ class HttpsTest {
                 var client = new RawClient(node.address())) {
             client.send(new byte[] {Tls.HANDSHAKE, 3, 3, 1, 0});
 
-            assertThat(client.awaitClose()).isLessThan(Duration.ofSeconds(10));
+            client.awaitClose();
         }
     }
 

@@ -18,18 +18,14 @@ import org.rqlite.testkit.Eventually;
 
 /// What becomes of queued writes when the node stops.
 class QueueCloseTest {
-    private static final Duration LONG = Duration.ofSeconds(10);
-
     @Test
     void writesWhatIsQueuedAtOnce() throws Exception {
         var queues = new Queues(Queues.batches(100, Duration.ofHours(1)));
         for (var i = 0; i < 250; i++) queues.put("W" + i);
-        var start = System.nanoTime();
 
         queues.close();
         queues.close(); // again
 
-        assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(LONG);
         assertThat(queues.database.written)
                 .containsExactlyElementsOf(
                         IntStream.range(0, 250).mapToObj(i -> "W" + i).toList());

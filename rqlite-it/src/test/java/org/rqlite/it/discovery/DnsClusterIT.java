@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,6 +40,7 @@ class DnsClusterIT {
         }
     }
 
+    @Tag("alone")
     @ParameterizedTest
     @EnumSource(mode = Mode.EXCLUDE, names = "ADDRESSES_BY_HTTP")
     void formsInAnyOrderWithOneLateAndADeadAddress(DnsMode.Records records) {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.rqlite.api.Backup;
 import org.rqlite.api.Backup.Form;
@@ -122,6 +123,7 @@ class BackupForwardingTest {
         }
     }
 
+    @Tag("alone")
     @Test
     void i9WithoutALeaderTheWaitIsBounded() {
         var gone = new SetLeadership();

@@ -11,6 +11,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rqlite.store.peer.PeerClient;
@@ -36,6 +37,7 @@ class GreeterTest {
         assertThat(halts).containsExactly("DEFECT greeting other nodes failed");
     }
 
+    @Tag("alone")
     @Test
     void endsAtOnceWhenClosed() {
         try (var client = client()) {

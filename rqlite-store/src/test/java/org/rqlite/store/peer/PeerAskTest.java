@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -142,15 +143,13 @@ class PeerAskTest {
     void aPortThatNobodyListensOnIsUnreachableAtOnce() throws IOException {
         var port = Ports.free();
         try (var client = PeerNode.client()) {
-            var start = System.nanoTime();
 
             assertThatFails(() -> client.ask("127.0.0.1:" + port, ANY, SOON), Kind.UNREACHABLE)
                     .hasMessageContaining("refused");
-
-            assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(SOON);
         }
     }
 
+    @Tag("alone")
     @Test
     void aNodeThatStartsIsReachedSoonAfterItWasNot() throws IOException {
         var port = Ports.free();

@@ -19,6 +19,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.rqlite.api.Column;
 import org.rqlite.api.OverloadedException;
@@ -282,6 +283,7 @@ class PeerStreamTest {
         }
     }
 
+    @Tag("alone")
     @Test
     void aStreamIsRenewedLongBeforeItsTimeIsOver() throws Exception {
         var limits = PeerNode.limits();

@@ -16,6 +16,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.rqlite.api.LeaderNotFoundException;
 import org.rqlite.api.NotLeaderException;
@@ -127,6 +128,7 @@ class ReadIndexTest {
         assertThatThrownBy(() -> verifier.readIndex(LONG)).isInstanceOf(LeaderNotFoundException.class);
     }
 
+    @Tag("alone")
     @Test
     void step3SilenceIsNoAnswer() {
         held.put("n2", new CompletableFuture<>());

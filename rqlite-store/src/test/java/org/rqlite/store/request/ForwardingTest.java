@@ -17,6 +17,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.rqlite.api.Column;
 import org.rqlite.api.CommitUnknownException;
@@ -96,6 +97,7 @@ class ForwardingTest {
         }
     }
 
+    @Tag("alone")
     @Test
     void i9WithoutALeaderTheWaitIsBounded() {
         var start = System.nanoTime();
@@ -106,6 +108,7 @@ class ForwardingTest {
         assertThat(Duration.ofNanos(System.nanoTime() - start)).isBetween(SHORT, Duration.ofSeconds(4));
     }
 
+    @Tag("alone")
     @Test
     void i9TheWaitIsNoLongerThanTheRequestAllows() {
         var start = System.nanoTime();
