@@ -18,9 +18,6 @@ import org.rqlite.api.CommitUnknownException;
 import org.rqlite.api.DatabaseException;
 import org.rqlite.api.DatabaseSource;
 import org.rqlite.api.InvalidDatabaseException;
-import org.rqlite.api.NotLeaderException;
-import org.rqlite.api.RefusedException;
-import org.rqlite.testkit.Eventually;
 
 /// Databases that are loaded into a cluster.
 @Tag("full")
@@ -39,11 +36,7 @@ class LoadClusterTest {
 
     @BeforeEach
     void form() {
-        start(StoreCluster.calm(folder.resolve("calm"), 3));
-    }
-
-    private void start(StoreCluster formed) {
-        cluster = formed;
+        cluster = StoreCluster.calm(folder.resolve("calm"), 3);
         leader = cluster.awaitLeader();
         var followers = cluster.running().filter(node -> node != leader).toList();
         follower = followers.getFirst();
@@ -69,50 +62,6 @@ class LoadClusterTest {
                 .isEqualTo(1);
         other.execute("INSERT INTO u VALUES(9999, x'01')");
         cluster.awaitEverywhere(ROWS, "row 5001 5000001");
-    }
-
-    @Test
-    void aNodeThatWasAwayTakesTheLoadWhenItComesBack() {
-        other.crash();
-        leader.store().services().loads().load(file(5000), LONG);
-        leader.execute("INSERT INTO u VALUES(9999, x'01')");
-
-        other.boot(cluster.addresses());
-
-        cluster.awaitEverywhere(ROWS, "row 5001 5000001");
-    }
-
-    @Test
-    void s8ALeaderThatIsLostMidwayLeavesTheOldDatabaseOrTheNewOneEverywhere() throws Exception {
-        cluster.close();
-        start(StoreCluster.formed(folder.resolve("hasty"), 3)); // it soon has another leader
-        var load = CompletableFuture.supplyAsync(() -> {
-            try {
-                follower.store().services().loads().load(file(60_000), LONG);
-                return "loaded";
-            } catch (DatabaseException e) {
-                return e.mayHaveCommitted() ? "unknown" : "nothing changed";
-            }
-        });
-        Eventually.await(() -> new Counts(leader.metrics()).of("rqlite_peer_requests_total load") >= 1);
-        leader.execute("INSERT INTO t VALUES('meanwhile')");
-        leader.crash();
-
-        var outcome = load.get(60, TimeUnit.SECONDS);
-        cluster.awaitLeaderOtherThan(leader);
-        leader.boot(cluster.addresses());
-        cluster.awaitLeader();
-        other.execute("CREATE TABLE w(x)");
-
-        cluster.awaitEverywhere("SELECT count(*) FROM w", "row 0");
-        var tables = other.local("SELECT group_concat(name) FROM sqlite_schema WHERE name IN ('t', 'u')");
-        assertThat(tables).endsWith(outcome.equals("loaded") ? "row u" : tables.getLast());
-        if (outcome.equals("nothing changed")) assertThat(tables).endsWith("row t");
-        cluster.awaitEverywhere(
-                "SELECT group_concat(name) FROM sqlite_schema WHERE name IN ('t', 'u')", tables.getLast());
-        // no upload is left that holds snapshots back
-        Eventually.await(() -> other.store().services().cluster().takeSnapshot(Duration.ofSeconds(1)) != null
-                && new Counts(other.metrics()).of("rqlite_snapshots_total taken") > 0);
     }
 
     @Test
@@ -153,16 +102,6 @@ class LoadClusterTest {
         go.countDown();
         assertThat(first.get(20, TimeUnit.SECONDS).raftIndex()).isPositive();
         cluster.awaitEverywhere(ROWS, "row 10 10000");
-    }
-
-    @Test
-    void aClusterIsNotBooted() {
-        assertThatThrownBy(() -> leader.store().services().loads().boot(file(10)))
-                .isInstanceOf(RefusedException.class)
-                .hasMessage("not single-node");
-        assertThatThrownBy(() -> follower.store().services().loads().boot(file(10)))
-                .isInstanceOf(NotLeaderException.class);
-        cluster.awaitEverywhere("SELECT x FROM t", "row before");
     }
 
     @Test

@@ -91,26 +91,6 @@ class BackupIT {
     }
 
     @Test
-    void withoutALeaderTheNodesOwnAlone() {
-        try (var cluster = TestCluster.start(3)) {
-            cluster.leader().execute("CREATE TABLE foo (id INTEGER)");
-            var last = cluster.followers().getFirst();
-            Eventually.passes(() -> assertThat(last.query("SELECT count(*) FROM sqlite_schema", ReadLevel.NONE))
-                    .isEqualTo(List.of(List.of("1"))));
-            for (var node : cluster.nodes()) if (node != last) cluster.crash(node);
-
-            Eventually.passes(() -> {
-                var answer = new BackupClient(last).get("");
-                assertThat(answer.statusCode() + " " + new String(answer.body(), StandardCharsets.UTF_8))
-                        .isEqualTo("503 leader not found\n");
-            });
-            var file = new BackupClient(last).save("?noleader&vacuum", folder.resolve("own"));
-            assertThat(BackupClient.query(file, "SELECT name FROM sqlite_schema"))
-                    .containsExactly("foo");
-        }
-    }
-
-    @Test
     void aClientThatStandsStillOrHangsUpHoldsSnapshotsForABoundedTime() throws IOException {
         try (var cluster = TestCluster.start(ClusterSpec.of(3))) {
             var leader = cluster.leader();

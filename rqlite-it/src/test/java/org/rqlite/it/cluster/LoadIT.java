@@ -56,7 +56,7 @@ class LoadIT {
     }
 
     @Test
-    void nodesThatAreKilledMidwayComeToHaveTheSame() throws Exception {
+    void nodesThatAreKilledMidwayComeToHaveTheSameS8() throws Exception {
         var first = LoadFile.make(folder.resolve("first"), "first", MEGABYTES);
         var second = LoadFile.make(folder.resolve("second"), "second", MEGABYTES);
         try (var cluster = TestCluster.start(ClusterSpec.of(3).withFrequentSnapshots())) {
@@ -88,6 +88,10 @@ class LoadIT {
             else assertThat(tables).isIn(List.of("behind", "first"), List.of("behind", "second"));
             Eventually.passes(
                     () -> cluster.nodes().forEach(node -> assertThat(left(node)).isEmpty()));
+            // no upload is left that holds snapshots back
+            Eventually.passes(() -> assertThat(
+                            asked.client().send("/snapshot?timeout=1s", "").statusCode())
+                    .isIn(200, 204));
         }
     }
 

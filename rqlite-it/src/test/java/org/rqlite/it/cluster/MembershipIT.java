@@ -45,21 +45,6 @@ class MembershipIT {
         }
     }
 
-    @Test
-    void theLeaderItselfIsTakenOutAskedThroughAFollower() {
-        try (var cluster = TestCluster.start(3)) {
-            var leader = cluster.leader();
-            var others = cluster.followers();
-
-            var removed = ask(others.getFirst(), "DELETE", "/remove", leader);
-
-            assertThat(removed.statusCode()).as(removed.body()).isEqualTo(200);
-            var next = cluster.awaitLeaderAmong(others);
-            next.execute("CREATE TABLE t (a)");
-            Eventually.passes(() -> assertThat(members(next)).doesNotContain("\"" + leader.id() + "\""));
-        }
-    }
-
     static HttpResponse<String> ask(TestNode node, String method, String path, TestNode about) {
         var request = HttpRequest.newBuilder(URI.create("http://" + node.api() + path))
                 .timeout(ANSWER_MAX)

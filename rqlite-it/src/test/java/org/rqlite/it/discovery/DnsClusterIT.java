@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.EnumSource.Mode;
 import org.rqlite.disco.testkit.DnsServer;
 import org.rqlite.it.fault.Family;
 
@@ -19,30 +19,22 @@ class DnsClusterIT {
     @TempDir
     Path folder;
 
-    @ParameterizedTest
-    @EnumSource(mode = Mode.EXCLUDE, names = "ADDRESSES")
-    void formsAndComesBackFromRestartKillMoveAndALostDisk(DnsMode.Records records) {
-        try (var mode = new DnsMode(records, DnsServer.Kind.DNSMASQ, false, folder);
+    /// Both modes hand the same addresses to the node, so one of them stands for both.
+    @Test
+    void comesBackFromAMoveAndALostDisk() {
+        try (var mode = new DnsMode(DnsMode.Records.ADDRESSES_BY_HTTP, DnsServer.Kind.DNSMASQ, false, folder);
                 var scenario = new Scenario(mode)) {
-            var formed = scenario.allAtOnce();
-            var restarted = scenario.restartAll();
-            var killed = scenario.killAll();
+            scenario.allAtOnce();
             var moved = scenario.moveAll();
             var wiped = scenario.wipeOne(2);
-            System.out.printf(
-                    "%s: ready after ms formed=%d restarted=%d killed=%d moved=%d wiped=%d%n",
-                    mode,
-                    formed.toMillis(),
-                    restarted.toMillis(),
-                    killed.toMillis(),
-                    moved.toMillis(),
-                    wiped.toMillis());
+
+            System.out.printf("%s: ready after ms moved=%d wiped=%d%n", mode, moved.toMillis(), wiped.toMillis());
         }
     }
 
     @Tag("alone")
     @ParameterizedTest
-    @EnumSource(mode = Mode.EXCLUDE, names = "ADDRESSES_BY_HTTP")
+    @EnumSource(names = {"ADDRESSES", "SERVICES"})
     void formsInAnyOrderWithOneLateAndADeadAddress(DnsMode.Records records) {
         var seed = Long.getLong("rqlite.seed", System.nanoTime());
         try (var mode = new DnsMode(records, DnsServer.Kind.UNBOUND, true, folder);

@@ -25,7 +25,13 @@ final class DnsMode implements Mode {
         /// Addresses; the node-to-node port is in the settings, as later versions have it.
         ADDRESSES,
         /// A service with the node-to-node port of each.
-        SERVICES
+        SERVICES,
+        /// A service with the port of the HTTP API of each, as rqlite 7 has it.
+        SERVICES_BY_HTTP;
+
+        private boolean areServices() {
+            return this == SERVICES || this == SERVICES_BY_HTTP;
+        }
     }
 
     private final Records records;
@@ -62,9 +68,10 @@ final class DnsMode implements Mode {
         var config = switch (records) {
             case ADDRESSES_BY_HTTP -> "{\"name\":\"%s.%s\",\"port\":%d}".formatted(NAME, Zone.ORIGIN, HTTP_PORT);
             case ADDRESSES -> "{\"name\":\"%s.%s\",\"port\":%d}".formatted(NAME, Zone.ORIGIN, NODE_PORT);
-            case SERVICES -> "{\"name\":\"%s.%s\",\"service\":\"rqlite-raft\"}".formatted(NAME, Zone.ORIGIN);
+            case SERVICES, SERVICES_BY_HTTP ->
+                "{\"name\":\"%s.%s\",\"service\":\"rqlite-raft\"}".formatted(NAME, Zone.ORIGIN);
         };
-        var mode = records == Records.SERVICES ? "dns-srv" : "dns";
+        var mode = records.areServices() ? "dns-srv" : "dns";
         return List.of("-bootstrap-expect", "3", "-disco-mode", mode, "-disco-config", config);
     }
 
@@ -80,10 +87,11 @@ final class DnsMode implements Mode {
     }
 
     private void put(List<Zone.Entry> entries, String host, List<String> addresses) {
-        var name = records == Records.SERVICES ? host : NAME;
+        var name = records.areServices() ? host : NAME;
         for (var address : addresses) entries.add(new Zone.Host(name, address));
-        if (records == Records.SERVICES) {
-            entries.add(new Zone.Service("_rqlite-raft._tcp." + NAME, 1, 1, NODE_PORT, host));
+        if (records.areServices()) {
+            var port = records == Records.SERVICES ? NODE_PORT : HTTP_PORT;
+            entries.add(new Zone.Service("_rqlite-raft._tcp." + NAME, 1, 1, port, host));
         }
     }
 

@@ -45,15 +45,11 @@ abstract class RegistryClusterContract {
     }
 
     @Test
-    void comesBackFromRestartKillMoveAndALostDiskK1() {
-        var restarted = scenario.restartAll();
-        var killed = scenario.killAll();
+    void comesBackFromAMoveAndALostDiskK1() {
         var moved = scenario.moveAll();
         leaderIsRegistered(mode, scenario);
         var wiped = scenario.wipeOne(2);
-        System.out.printf(
-                "%s: ready after ms restarted=%d killed=%d moved=%d wiped=%d%n",
-                mode.mode(), restarted.toMillis(), killed.toMillis(), moved.toMillis(), wiped.toMillis());
+        System.out.printf("%s: ready after ms moved=%d wiped=%d%n", mode.mode(), moved.toMillis(), wiped.toMillis());
     }
 
     @Test

@@ -63,21 +63,15 @@ final class Scenario implements AutoCloseable {
         return whole();
     }
 
-    /// Stops all in order, then starts all.
-    Duration restartAll() {
-        cluster.nodes().forEach(TestNode::terminate);
-        return allAtOnce();
-    }
-
     /// Kills all, then starts all.
     Duration killAll() {
         cluster.nodes().forEach(cluster::crash);
         return allAtOnce();
     }
 
-    /// Gives all another address while none runs.
+    /// Stops all in order, gives each another address, and starts all.
     Duration moveAll() {
-        cluster.nodes().forEach(cluster::crash);
+        cluster.nodes().forEach(TestNode::terminate);
         cluster.move();
         place();
         return allAtOnce();

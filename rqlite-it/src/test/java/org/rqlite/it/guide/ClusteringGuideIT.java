@@ -50,12 +50,11 @@ class ClusteringGuideIT {
     @MethodSource("blocks")
     void eachBlockDoesWhatItsSectionSays(Guide.Block block) {
         switch (block.heading()) {
-            case "Forming a cluster" -> {
+            case "Forming a cluster", "Addresses of the HTTP API", "DNS", "DNS SRV", "Consul", "etcd" -> {
                 formsOnThree(block, Map.of());
                 machines.type(4, block.text(), block.heading(), Map.of()); // later, by the same line
                 machines.awaitCluster(Set.of(1, 2, 3, 4));
             }
-            case "Addresses of the HTTP API", "DNS", "DNS SRV", "Consul", "etcd" -> formsOnThree(block, Map.of());
             case "Settings in a file" -> formsOnThree(block, Map.of("RQLITE_CONSUL_TOKEN", "secret"));
             case "Several clusters on one service" -> isAClusterOfItsOwn(block);
             case "Is everything right? Ask the doctor" -> findsTheNodesThatRun(block);

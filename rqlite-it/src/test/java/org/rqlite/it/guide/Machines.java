@@ -65,7 +65,7 @@ final class Machines implements AutoCloseable {
         var hosts = new StringBuilder();
         for (var machine = 1; machine <= size; machine++) hosts.append("%s host%d%n".formatted(ip(machine), machine));
         var here = network.hostAddress();
-        network.hosts(hosts + here + " consul.local etcd1.local etcd2.local example.com\n");
+        network.hosts(hosts + here + " consul.local etcd1.local etcd2.local\n");
         network.nameServer(here);
         var folder = home.resolve("dns");
         dns = Optional.of(DnsServer.start(DnsServer.Kind.DNSMASQ, List.of(), here, DNS_PORT, folder, zone()));
@@ -78,7 +78,6 @@ final class Machines implements AutoCloseable {
             entries.add(new Zone.Host("rqlite", ip(machine)));
             entries.add(new Zone.Host("node" + machine, ip(machine)));
             entries.add(new Zone.Service("_rqlite-raft._tcp.rqlite", 0, 0, 4002, "node" + machine));
-            entries.add(new Zone.Service("_rqlite-svc._tcp.rqlite", 0, 0, 4001, "node" + machine));
         }
         return new Zone("local", entries);
     }

@@ -5,28 +5,33 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.rqlite.disco.testkit.DnsServer;
 import org.rqlite.it.cluster.Locks;
 
-/// Nodes with users and TLS find each other in each way.
-class LockedDiscoveryIT {
+/// Three nodes find each other in each discovery mode, by a real server.
+class DiscoveryIT {
     @TempDir
     Path folder;
 
     @ParameterizedTest
-    @CsvSource({
-        "ADDRESSES_BY_HTTP, TLS",
-        "ADDRESSES, MUTUAL",
-        "SERVICES, MUTUAL",
-        "consul, TLS",
-        "consul, MUTUAL",
-        "etcd, TLS",
-        "etcd, MUTUAL"
-    })
-    void threeNodesForm(String way, Locks.Transport transport) throws IOException {
+    @ValueSource(strings = {"ADDRESSES", "SERVICES_BY_HTTP", "consul", "etcd"})
+    void threeNodesForm(String way) {
+        try (var mode = mode(way);
+                var scenario = new Scenario(mode)) {
+            System.out.printf(
+                    "%s: ready after ms formed=%d%n", way, scenario.allAtOnce().toMillis());
+        }
+    }
+
+    @Tag("full")
+    @ParameterizedTest
+    @CsvSource({"ADDRESSES_BY_HTTP, TLS", "SERVICES, MUTUAL", "consul, TLS", "etcd, MUTUAL"})
+    void threeNodesFormWithUsersAndTls(String way, Locks.Transport transport) throws IOException {
         var locks = Locks.make(folder);
         try (var mode = mode(way);
                 var scenario = new Scenario(mode)) {
