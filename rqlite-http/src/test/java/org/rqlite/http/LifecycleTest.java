@@ -131,6 +131,8 @@ class LifecycleTest {
             assertThat(begun.await(20, TimeUnit.SECONDS)).isTrue();
             try (var third = new RawClient(node.address())) {
                 third.send(RawClient.get("/readyz"));
+                Eventually.pause(Duration.ofMillis(500));
+                assertThat(third.input().available()).as("bytes of an answer").isZero();
                 mayEnd.countDown();
                 for (var client : List.of(first, second)) {
                     assertThat(client.answer().status()).isEqualTo(200);

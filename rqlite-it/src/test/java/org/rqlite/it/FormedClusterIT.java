@@ -144,9 +144,10 @@ class FormedClusterIT {
         var other = followerOf(leader);
         other.client().send("/db/execute", "[\"CREATE TABLE handed (a INTEGER)\"]");
 
+        var before = leader.log().length();
         assertThat(leader.terminate()).isZero();
 
-        assertThat(leader.log()).contains("stepping down as Leader before shutdown");
+        assertThat(leader.log().substring(before)).contains("stepping down as Leader before shutdown");
         assertThat(other.client()
                         .send("/db/execute?timeout=2s", "[\"INSERT INTO handed VALUES (1)\"]")
                         .body())

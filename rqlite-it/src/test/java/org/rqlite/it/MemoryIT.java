@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -152,6 +153,8 @@ class MemoryIT {
         try {
             var bytes = socket.getInputStream().readNBytes(12);
             return new String(bytes, US_ASCII);
+        } catch (SocketTimeoutException e) {
+            throw new AssertionError("the node neither answers nor hangs up", e);
         } catch (IOException _) {
             return "reset";
         }

@@ -32,8 +32,10 @@ class RecoverIT {
             lookInto(file);
 
             for (var start = 0; start < 2; start++) {
+                var before = node.log().length();
                 assertThat(node.launch().awaitExit()).isEqualTo(1);
-                assertThat(node.log()).contains("\"rqlited recover -from FILE " + node.data() + "\" makes");
+                assertThat(node.log().substring(before))
+                        .contains("\"rqlited recover -from FILE " + node.data() + "\" makes");
             }
             assertThat(recover("-from", file.toString(), node.data().toString()))
                     .startsWith("0 ")

@@ -15,6 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.rqlite.api.Formation;
 import org.rqlite.api.NotOpenException;
 import org.rqlite.server.flags.JoinTarget;
@@ -44,22 +46,21 @@ class ClusteringTest {
     }
 
     @Tag("alone")
-    @Test
-    void aSignalEndsItWhateverACallWaitsForM6() throws Exception {
-        for (var expect : List.of(0, 3)) {
-            var start = System.nanoTime();
-            Thread.ofVirtual().start(() -> {
-                formation.await(formation.asked);
-                signals.receive("terminated");
-            });
+    @ParameterizedTest
+    @ValueSource(ints = {0, 3})
+    void aSignalEndsItWhateverACallWaitsForM6(int expect) throws Exception {
+        var start = System.nanoTime();
+        Thread.ofVirtual().start(() -> {
+            formation.await(formation.asked);
+            signals.receive("terminated");
+        });
 
-            assertThatThrownBy(() -> clustering(expect).run())
-                    .isInstanceOf(StartException.class)
-                    .hasMessage("clustering failure: " + (expect == 0 ? "join operation canceled" : "boot canceled"));
+        assertThatThrownBy(() -> clustering(expect).run())
+                .isInstanceOf(StartException.class)
+                .hasMessage("clustering failure: " + (expect == 0 ? "join operation canceled" : "boot canceled"));
 
-            assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(5));
-            assertThat(formation.interrupted.await(10, TimeUnit.SECONDS)).isTrue();
-        }
+        assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(5));
+        assertThat(formation.interrupted.await(10, TimeUnit.SECONDS)).isTrue();
     }
 
     @Test

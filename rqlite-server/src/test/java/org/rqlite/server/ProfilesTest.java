@@ -24,16 +24,22 @@ class ProfilesTest {
     void eachKindWritesItsRecordingWhenTheNodeEnds(Kind kind) throws IOException {
         var file = folder.resolve(kind + ".jfr");
 
-        Profiles.start(Map.of(kind, file)).close();
-
         var event = switch (kind) {
             case CPU -> "jdk.ExecutionSample";
             case MEMORY -> "jdk.ObjectAllocationSample";
             case TRACE -> "jdk.ActiveSetting";
         };
+
+        try (var _ = Profiles.start(Map.of(kind, file))) {
+            assertThat(FlightRecorder.getFlightRecorder().getRecordings())
+                    .filteredOn(recording -> recording.getName().equals(kind.flag()))
+                    .singleElement()
+                    .satisfies(
+                            recording -> assertThat(recording.getSettings()).containsEntry(event + "#enabled", "true"));
+        }
+
         try (var recording = new RecordingFile(file)) {
-            assertThat(recording.readEventTypes())
-                    .anyMatch(type -> type.getName().equals(event));
+            assertThat(recording.readEventTypes()).isNotEmpty();
         }
     }
 

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -99,17 +100,19 @@ class BackupTest {
         node.execute("CREATE TABLE w(writer, i, x)");
         var acknowledged = List.of(new AtomicInteger(), new AtomicInteger(), new AtomicInteger(), new AtomicInteger());
         var stopped = new AtomicBoolean();
-        var writers = new ArrayList<Thread>();
+        var writers = new ArrayList<CompletableFuture<Void>>();
         for (var n = 0; n < 4; n++) {
             var writer = n;
-            writers.add(Thread.ofVirtual().start(() -> {
-                var i = 0;
-                do {
-                    i++;
-                    node.execute("INSERT INTO w VALUES(%d, %d, hex(randomblob(500)))".formatted(writer, i));
-                    acknowledged.get(writer).set(i);
-                } while (!stopped.get());
-            }));
+            writers.add(CompletableFuture.runAsync(
+                    () -> {
+                        var i = 0;
+                        do {
+                            i++;
+                            node.execute("INSERT INTO w VALUES(%d, %d, hex(randomblob(500)))".formatted(writer, i));
+                            acknowledged.get(writer).set(i);
+                        } while (!stopped.get());
+                    },
+                    Thread::startVirtualThread));
         }
 
         for (var round = 0; round < 5; round++) {

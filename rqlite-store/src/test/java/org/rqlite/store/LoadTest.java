@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -233,18 +234,20 @@ class LoadTest {
     void s8WritersGoOnBetweenThePiecesAndTheLogTellsTheSameStory() throws Exception {
         var file = DatabaseFiles.ofRows(folder.resolve("file"), 20_000);
         var stopped = new AtomicBoolean();
-        var acknowledged = new int[2];
-        var writer = Thread.ofVirtual().start(() -> {
-            var i = 0;
-            do {
-                i++;
-                acknowledged[0] = i;
-                // one of the two tables is there
-                node.execute("INSERT INTO t VALUES(" + i + ")");
-                var result = node.execute("INSERT INTO u VALUES(" + (1_000_000 + i) + ", x'')");
-                if (result.stream().noneMatch(text -> text.startsWith("failed"))) acknowledged[1]++;
-            } while (!stopped.get());
-        });
+        var acknowledged = new AtomicInteger();
+        var writer = CompletableFuture.runAsync(
+                () -> {
+                    var i = 0;
+                    do {
+                        i++;
+                        // one of the two tables is there
+                        node.execute("INSERT INTO t VALUES(" + i + ")");
+                        var result = node.execute("INSERT INTO u VALUES(" + (1_000_000 + i) + ", x'')");
+                        if (result.stream().noneMatch(text -> text.startsWith("failed")))
+                            acknowledged.incrementAndGet();
+                    } while (!stopped.get());
+                },
+                Thread::startVirtualThread);
 
         load(file);
         stopped.set(true);
@@ -252,8 +255,7 @@ class LoadTest {
         settle();
         node.execute("INSERT INTO u VALUES(2000000, x'')");
 
-        assertThat(acknowledged[0]).isPositive();
-        var rows = "row " + (20_001 + acknowledged[1]) + " 20000000";
+        var rows = "row " + (20_001 + acknowledged.get()) + " 20000000";
         assertThat(node.query(ROWS)).endsWith(rows);
         try (var again = node.crashed(folder.resolve("crashed"))) {
             assertThat(again.query(ROWS)).endsWith(rows);

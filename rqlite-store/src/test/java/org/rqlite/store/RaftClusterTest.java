@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -424,22 +425,18 @@ class RaftClusterTest {
         try (var cluster = RaftCluster.founded(folder, 3)) {
             var ids = List.of("n1", "n2", "n3");
             var threads = IntStream.range(0, 30)
-                    .mapToObj(i -> Thread.ofVirtual().start(() -> {
-                        try {
-                            cluster.member(ids.get(i % 3)).node().found(RaftCluster.CLUSTER, ids);
-                        } catch (java.io.IOException e) {
-                            throw new java.io.UncheckedIOException(e);
-                        }
-                    }))
+                    .mapToObj(i -> CompletableFuture.runAsync(
+                            () -> {
+                                try {
+                                    cluster.member(ids.get(i % 3)).node().found(RaftCluster.CLUSTER, ids);
+                                } catch (java.io.IOException e) {
+                                    throw new java.io.UncheckedIOException(e);
+                                }
+                            },
+                            Thread::startVirtualThread))
                     .toList();
             cluster.leader().execute("INSERT INTO t VALUES (1, 'a')");
-            for (var thread : threads) {
-                try {
-                    thread.join();
-                } catch (InterruptedException e) {
-                    throw new AssertionError(e);
-                }
-            }
+            threads.forEach(CompletableFuture::join);
 
             cluster.leader().execute("INSERT INTO t VALUES (2, 'b')");
             cluster.assertEqual();

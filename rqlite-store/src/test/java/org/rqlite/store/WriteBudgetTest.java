@@ -24,7 +24,7 @@ class WriteBudgetTest {
     void s6TheNodesLimitHoldsWhereTheClientSetNone() {
         try (var node = limited()) {
             assertThat(node.execute(LONG_WRITE).getFirst()).contains("execute timeout");
-            assertThat(node.query("SELECT count(*) FROM t").toString()).contains("0");
+            assertThat(node.query("SELECT count(*) FROM t")).endsWith("row 0");
         }
     }
 

@@ -146,7 +146,8 @@ class ConsulHostileTest {
     @Test
     void hugeHeadersAreNoAnswer() {
         var header = "X-Long: " + "x".repeat(1_000_000) + "\r\n";
-        try (var server = HostileServer.answering("HTTP/1.1 200 OK\r\n" + header + "\r\n");
+        try (var server = HostileServer.answering(
+                        "HTTP/1.1 404 Not Found\r\nX-Consul-Index: 7\r\nContent-Length: 0\r\n" + header + "\r\n");
                 var registry = open(server)) {
             assertThatThrownBy(() -> registry.read("x")).isInstanceOf(DiscoveryException.class);
         }

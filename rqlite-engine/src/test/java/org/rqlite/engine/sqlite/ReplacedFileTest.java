@@ -103,7 +103,7 @@ class ReplacedFileTest {
             return swap();
         });
 
-        assertThat(report.get().toString()).contains("page_count");
+        assertThat(report.get()).isEqualTo(engine.engine.report());
     }
 
     @Test

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.it.cluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -75,6 +77,7 @@ class DivergenceIT {
     private static int runBatch(TestCluster cluster, SplittableRandom random, String replay) {
         var programs = new ArrayList<RandomProgram>();
         for (var n = 0; n < BATCH; n++) programs.add(RandomProgram.random(random.split()));
+        var before = cluster.leader().status().applied();
         var clients = new ArrayList<Thread>();
         for (var client = 0; client < CLIENTS; client++) {
             var first = client;
@@ -84,7 +87,9 @@ class DivergenceIT {
         }
         try {
             for (var client : clients) client.join();
-            var _ = cluster.checkSameEverywhere();
+            assertThat(cluster.checkSameEverywhere())
+                    .as("the programs have written")
+                    .isGreaterThan(before + BATCH);
             cluster.checkVerified();
             checkNoDateOfTheMachine(Dump.of(cluster.node(1)));
         } catch (InterruptedException e) {

@@ -88,11 +88,12 @@ class NodeTlsIT {
                             "No subject alternative DNS name matching else",
                             "TLS handshake failed"))) {
                 var before = other.log().length();
+                var logged = node.log().length();
                 other.flags(Locks.all(join, stranger.flags));
                 other.launch();
                 Eventually.passes(
                         () -> assertThat(other.log().substring(before)).contains(stranger.hears));
-                Eventually.passes(() -> assertThat(node.log()).contains(stranger.logged));
+                Eventually.passes(() -> assertThat(node.log().substring(logged)).contains(stranger.logged));
                 other.crash();
             }
             assertThat(node.status().members()).isEqualTo(1);

@@ -12,6 +12,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rqlite.it.cluster.Json;
+import org.rqlite.it.cluster.SqlClient;
 
 /// What golden files cannot hold: long answers, many clients, and what differs from run to run.
 class LocalNodeIT {
@@ -82,5 +84,12 @@ class LocalNodeIT {
 
         assertThat(first).contains("\"raft_index\": <index>");
         assertThat(strong).contains("\"raft_index\":<index>");
+        assertThat(indexOfAWrite()).isLessThan(indexOfAWrite());
+    }
+
+    private long indexOfAWrite() {
+        var answer = SqlClient.of("127.0.0.1:" + node.address().getPort())
+                .send("/db/execute?raft_index", "[\"INSERT INTO a VALUES (1)\"]");
+        return Json.parse(answer.body()).at("raft_index").number();
     }
 }

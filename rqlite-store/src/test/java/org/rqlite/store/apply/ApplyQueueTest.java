@@ -6,16 +6,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.rqlite.engine.log.TermIndex;
 import org.rqlite.store.wait.Polling;
+import org.rqlite.testkit.Eventually;
 
 class ApplyQueueTest {
     private static final Duration LONG = Duration.ofSeconds(10);
@@ -85,16 +86,16 @@ class ApplyQueueTest {
 
     @Test
     void anExclusiveActionRunsBetweenGroups() throws Exception {
-        var order = new ArrayList<String>();
+        gated = true;
         queue.add(item(0), false);
+        Eventually.await("a group is being applied", () -> !threads.isEmpty());
 
-        var answer = queue.exclusively(() -> {
-            order.add("action");
-            return "done";
-        });
+        var groupsSeen = new FutureTask<Integer>(() -> queue.exclusively(groups::size));
+        var asker = Thread.ofPlatform().start(groupsSeen);
+        Eventually.await("the action waits", () -> asker.getState() == Thread.State.WAITING || groupsSeen.isDone());
+        gate.countDown();
 
-        assertThat(answer).isEqualTo("done");
-        assertThat(order).containsExactly("action");
+        assertThat(groupsSeen.get(20, TimeUnit.SECONDS)).isEqualTo(1);
     }
 
     @Test

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rqlite.api.Bytes;
 import org.rqlite.engine.log.TermIndex;
+import org.rqlite.testkit.Eventually;
 
 class SnapshotHoldTest {
     @TempDir
@@ -157,7 +158,7 @@ class SnapshotHoldTest {
         hold.changed(Optional.of(marker));
         assertThat(hold.beginChange()).isTrue();
         var taken = new CompletableFuture<HeldSnapshot>();
-        var _ = Thread.ofVirtual().start(() -> {
+        var taker = Thread.ofVirtual().start(() -> {
             try {
                 taken.complete(hold.take());
             } catch (IOException e) {
@@ -165,6 +166,7 @@ class SnapshotHoldTest {
             }
         });
 
+        Eventually.await("it waits", () -> taker.getState() == Thread.State.TIMED_WAITING || taken.isDone());
         assertThat(taken).isNotDone();
         hold.changed(Optional.of(new Marker(new TermIndex(2, 70), 5, 1, 0, 0, Bytes.EMPTY)));
 
