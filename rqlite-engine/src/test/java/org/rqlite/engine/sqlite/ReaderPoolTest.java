@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -214,6 +215,7 @@ class ReaderPoolTest {
         assertThat(usedMemory() - before).isLessThan(32L << 20);
     }
 
+    @Tag("alone")
     @Test
     void tooManyReadsAreRefused() throws Exception {
         var threads = new ArrayList<CompletableFuture<?>>();

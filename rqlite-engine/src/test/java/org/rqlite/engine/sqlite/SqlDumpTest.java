@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rqlite.api.OverloadedException;
@@ -164,6 +165,7 @@ class SqlDumpTest {
         assertThat(engine.engine.checkpoint()).isInstanceOf(Checkpoint.Done.class);
     }
 
+    @Tag("alone")
     @Test
     void whoHangsUpStopsItSoon() throws InterruptedException {
         engine.execute(

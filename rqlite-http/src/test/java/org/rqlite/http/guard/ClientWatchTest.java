@@ -9,6 +9,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.rqlite.api.CommitUnknownException;
 import org.rqlite.api.Database;
@@ -80,6 +81,7 @@ class ClientWatchTest {
         });
     }
 
+    @Tag("alone")
     @Test
     void shortReadsShareAConnection() throws IOException {
         mayEnd.countDown();

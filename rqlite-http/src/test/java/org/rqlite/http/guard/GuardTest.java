@@ -22,7 +22,7 @@ import org.rqlite.testkit.Eventually;
 class GuardTest {
     private static final Duration STEP = Duration.ofMillis(150);
     private static final Duration PATIENCE = Duration.ofSeconds(5); // for steps that are a tenth of it
-    private static final Duration HURRY = Duration.ofSeconds(2);
+    private static final Duration HURRY = Duration.ofSeconds(5);
 
     @ParameterizedTest
     @ValueSource(

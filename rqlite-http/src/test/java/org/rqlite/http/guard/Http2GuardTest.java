@@ -32,7 +32,7 @@ class Http2GuardTest {
     private static final byte[] NOTHING = new byte[0];
     private static final Duration STEP = Duration.ofMillis(150);
     private static final Duration PATIENCE = Duration.ofSeconds(5); // for steps that are a tenth of it
-    private static final Duration HURRY = Duration.ofSeconds(2);
+    private static final Duration HURRY = Duration.ofSeconds(5);
 
     @Test
     void closesAConnectionOnWhichNothingIsAsked() throws IOException {

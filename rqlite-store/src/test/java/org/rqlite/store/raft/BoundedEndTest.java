@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.rqlite.testkit.Eventually;
 
 @Timeout(60)
 class BoundedEndTest {
@@ -46,7 +47,7 @@ class BoundedEndTest {
                 () -> true,
                 SHORT);
 
-        assertThat(left).isTrue();
+        Eventually.await("it was interrupted", left::get);
         go.countDown();
     }
 

@@ -42,13 +42,25 @@ class ReadIndexTest {
     private final List<String> asked = new CopyOnWriteArrayList<>();
     private final Map<String, CompletableFuture<OptionalLong>> held = new ConcurrentHashMap<>();
     private final Deadlines deadlines = Deadlines.start("test-deadlines");
+    private final CompletableFuture<Boolean> timeGoesOn = new CompletableFuture<>();
     private final Metrics metrics = new Metrics();
     private final RaftCounters counters = new RaftCounters(metrics);
     private final ReadIndex verifier = verifier(LONG);
 
     @AfterEach
     void close() {
+        timeGoesOn.complete(true);
         deadlines.close();
+    }
+
+    /// Holds the thread of the deadlines, so that a late answer does not make the round ask the other voters.
+    private void stopTime() {
+        var stopped = new CompletableFuture<Boolean>();
+        deadlines.in(Duration.ZERO, () -> {
+            stopped.complete(true);
+            timeGoesOn.join();
+        });
+        stopped.join();
     }
 
     @Test
@@ -166,6 +178,7 @@ class ReadIndexTest {
 
     @Test
     void noMoreAreAskedThanMakeAMajority() {
+        stopTime();
         members = new Members(List.of("n1", "n2", "n3", "n4", "n5"), List.of(), List.of(), List.of());
         for (var id : List.of("n2", "n3", "n4", "n5")) terms.put(id, OptionalLong.of(7));
 
@@ -176,6 +189,7 @@ class ReadIndexTest {
 
     @Test
     void aVoterThatSaysNoMakesTheOthersBeAskedAtOnceAndIsAskedLastThen() {
+        stopTime();
         terms.put("n2", OptionalLong.of(6));
         terms.put("n3", OptionalLong.of(7));
         assertThat(verifier.readIndex(LONG)).isEqualTo(100);
@@ -194,6 +208,7 @@ class ReadIndexTest {
 
         assertThat(verifier.readIndex(LONG)).isEqualTo(100);
         assertThat(asked).containsExactly("n2", "n3");
+        stopTime();
         asked.clear();
         assertThat(verifier.readIndex(LONG)).isEqualTo(100);
 
@@ -202,6 +217,7 @@ class ReadIndexTest {
 
     @Test
     void aLeaderWithoutAVoteAsksForOneMore() {
+        stopTime();
         members = new Members(List.of("n2", "n3", "n4"), List.of(), List.of(), List.of());
         for (var id : members.voters()) terms.put(id, OptionalLong.of(7));
 
