@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,10 +17,22 @@ class ClusterMistakesIT {
     private static final String DIFFERS = "node %d at %s is started with -bootstrap-expect=%d, this node with"
             + " -bootstrap-expect=%d: start all with the same value";
 
+    private static TestNode founder; // a cluster of one, which turns away the nodes of all tests
+
     @TempDir
     Path home;
 
     private List<TestNode> three;
+
+    @BeforeAll
+    static void found(@TempDir Path folder) {
+        founder = new TestNode("1", folder).start();
+    }
+
+    @AfterAll
+    static void end() {
+        founder.close();
+    }
 
     @BeforeEach
     void place() {
@@ -70,8 +84,6 @@ class ClusterMistakesIT {
 
     @Test
     void aNodeToNodePortWrittenAsAUrl() {
-        var founder = three.getFirst().start();
-
         three.get(1)
                 .launchWith("-join", "http://" + founder.raft())
                 .awaitLog("http://" + founder.raft() + " is a node-to-node port and no HTTP API: write it as "
@@ -80,22 +92,21 @@ class ClusterMistakesIT {
 
     @Test
     void anHttpPortWrittenAsANodeToNodePortWorksAndIsNoted() {
-        var founder = three.getFirst().start();
+        var first = three.getFirst().start();
 
         three.get(1)
-                .launchWith("-join", founder.api())
+                .launchWith("-join", first.api())
                 .awaitReady()
-                .awaitLog(founder.api() + " is the HTTP API of the node at " + founder.raft());
-        founder.awaitLog("node with ID 2, at " + three.get(1).raft() + ", joined successfully as voter, voters=[1 2]");
+                .awaitLog(first.api() + " is the HTTP API of the node at " + first.raft());
+        first.awaitLog("node with ID 2, at " + three.get(1).raft() + ", joined successfully as voter, voters=[1 2]");
     }
 
     @Test
     void theOnlyNodeOfAClusterJoinsNoOther() {
-        three.getFirst().start();
         var node = three.get(1);
         node.start().terminate();
 
-        node.launchWith("-join", three.getFirst().raft());
+        node.launchWith("-join", founder.raft());
 
         assertThat(node.awaitExit()).isEqualTo(1);
         assertThat(node.log())
@@ -138,16 +149,13 @@ class ClusterMistakesIT {
 
     @Test
     void differingForeignKeys() {
-        var founder = three.getFirst().launchWith("-fk").awaitReady();
-
         three.get(1)
-                .launchWith("-join", founder.raft())
-                .awaitLog("the cluster has -fk=true, node 2 is started with -fk=false: start it with -fk=true");
+                .launchWith("-fk", "-join", founder.raft())
+                .awaitLog("the cluster has -fk=false, node 2 is started with -fk=true: start it with -fk=false");
     }
 
     @Test
     void aNodeIdThatIsTaken() {
-        var founder = three.getFirst().start();
         try (var twin = new TestNode("1", home.resolve("twin"))) {
 
             twin.launchWith("-join", founder.raft()).awaitLog("failed to join via node at " + founder.raft() + ": ");
@@ -158,7 +166,6 @@ class ClusterMistakesIT {
 
     @Test
     void aMemberOfAnotherCluster() {
-        var founder = three.getFirst().start();
         var other = three.get(1).start();
         three.get(2).launchWith("-join", other.raft()).awaitReady();
         three.get(2).terminate();

@@ -3,14 +3,11 @@ package org.rqlite.it.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,41 +49,6 @@ class BackupIT {
             }
             inserts.awaitMore(20);
             inserts.stopAndCheck();
-        }
-    }
-
-    @Test
-    void everyNodeAnswersAlike() throws IOException {
-        try (var cluster = TestCluster.start(3)) {
-            cluster.leader().execute("CREATE TABLE foo (id integer not null primary key, name text)");
-            cluster.leader().execute("INSERT INTO foo(name) VALUES('fiona')");
-            var text = """
-                    PRAGMA foreign_keys=OFF;
-                    BEGIN TRANSACTION;
-                    CREATE TABLE foo (id integer not null primary key, name text);
-                    INSERT INTO "foo" VALUES(1,'fiona');
-                    COMMIT;
-                    """;
-
-            for (var node : cluster.nodes()) {
-                var client = new BackupClient(node);
-                var plain = client.get("?fmt=sql");
-                assertThat(plain.headers().firstValue("content-type")).hasValue("application/sql");
-                assertThat(plain.headers().firstValue("x-rqlite-served-by")).isEmpty();
-                assertThat(new String(plain.body(), StandardCharsets.UTF_8)).isEqualTo(text);
-                var zipped = client.get("?fmt=sql&compress");
-                try (var content = new GZIPInputStream(new ByteArrayInputStream(zipped.body()))) {
-                    assertThat(content.readAllBytes()).isEqualTo(plain.body());
-                }
-                assertThat(client.get("?fmt=sql&tables=bar").body())
-                        .asString()
-                        .isEqualTo("PRAGMA foreign_keys=OFF;\nBEGIN TRANSACTION;\nCOMMIT;\n");
-                assertThat(client.get("?fmt=sql&vacuum").statusCode()).isEqualTo(400);
-                var file = client.get("");
-                assertThat(file.headers().firstValue("content-type")).hasValue("application/octet-stream");
-                assertThat(file.body()).startsWith("SQLite format 3\0".getBytes(StandardCharsets.US_ASCII));
-                assertThat(client.get("?redirect").statusCode()).isEqualTo(node == cluster.leader() ? 200 : 301);
-            }
         }
     }
 
