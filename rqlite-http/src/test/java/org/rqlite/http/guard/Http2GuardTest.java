@@ -44,7 +44,12 @@ class Http2GuardTest {
     @Test
     void closesAConnectionWhoseHeadDoesNotEnd() throws IOException {
         try (var node = Deadline.HEAD.alone()) {
-            assertThat(closing(node, client -> client.frame(RawHttp2.HEADERS, 0, 1, new byte[] {0, 1, 'a', 1, 'b'})))
+            assertThat(closing(node, client -> {
+                        // Acknowledging these in the middle of a head would be an error that ends the connection at
+                        // once.
+                        client.payloadOfNext(RawHttp2.SETTINGS);
+                        client.frame(RawHttp2.HEADERS, 0, 1, new byte[] {0, 1, 'a', 1, 'b'});
+                    }))
                     .isGreaterThan(Deadline.SHORT.dividedBy(2));
         }
     }
