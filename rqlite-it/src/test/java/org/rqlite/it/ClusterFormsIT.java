@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,6 +54,7 @@ class ClusterFormsIT {
         three.forEach(TestNode::close);
     }
 
+    @Tag("full")
     @ParameterizedTest
     @EnumSource
     void threeNodesFormFromOneCommandLineA10(Form form) {

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,6 +45,7 @@ class ClusterMistakesIT {
         three.forEach(TestNode::close);
     }
 
+    @Tag("full")
     @Test
     void onlyThisNodeInTheList() {
         var node = three.getFirst();
@@ -52,6 +54,7 @@ class ClusterMistakesIT {
                 .awaitLog("-join names only this node, [" + node.raft() + "]: it tells nobody of itself");
     }
 
+    @Tag("full")
     @Test
     void noListAtAllFoundsNoClusterOfOne() {
         var node = three.getFirst().launchWith("-bootstrap-expect", "3");
@@ -63,6 +66,7 @@ class ClusterMistakesIT {
         node.launchWith().awaitReady(); // nothing was founded, and so it still can be
     }
 
+    @Tag("full")
     @Test
     void twoFoundersWithOneId() {
         try (var twin = new TestNode("1", home.resolve("twin"))) {
@@ -75,6 +79,7 @@ class ClusterMistakesIT {
         }
     }
 
+    @Tag("full")
     @Test
     void anAddressThatResolvesToNothing() {
         three.getFirst()
@@ -90,6 +95,7 @@ class ClusterMistakesIT {
                         + founder.raft() + ", or name the HTTP port");
     }
 
+    @Tag("full")
     @Test
     void anHttpPortWrittenAsANodeToNodePortWorksAndIsNoted() {
         var first = three.getFirst().start();
@@ -101,6 +107,7 @@ class ClusterMistakesIT {
         first.awaitLog("node with ID 2, at " + three.get(1).raft() + ", joined successfully as voter, voters=[1 2]");
     }
 
+    @Tag("full")
     @Test
     void theOnlyNodeOfAClusterJoinsNoOther() {
         var node = three.get(1);
@@ -114,6 +121,7 @@ class ClusterMistakesIT {
                         + " not supported: to move this node, give it an empty data folder");
     }
 
+    @Tag("full")
     @Test
     void aLearnerWithNobodyToLearnFrom() {
         var node = three.getFirst().launchWith("-raft-non-voter");
@@ -124,6 +132,7 @@ class ClusterMistakesIT {
                         + " cluster");
     }
 
+    @Tag("full")
     @Test
     void nobodyToJoin() {
         var node = three.getFirst()
@@ -164,6 +173,7 @@ class ClusterMistakesIT {
         }
     }
 
+    @Tag("full")
     @Test
     void aMemberOfAnotherCluster() {
         var other = three.get(1).start();

@@ -149,7 +149,7 @@ class FormedClusterIT {
 
         assertThat(leader.log().substring(before)).contains("stepping down as Leader before shutdown");
         assertThat(other.client()
-                        .send("/db/execute?timeout=2s", "[\"INSERT INTO handed VALUES (1)\"]")
+                        .send("/db/execute", "[\"INSERT INTO handed VALUES (1)\"]")
                         .body())
                 .contains("\"rows_affected\":1");
         leader.launchWith(flags).awaitReady();

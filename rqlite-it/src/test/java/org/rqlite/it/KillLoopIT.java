@@ -12,6 +12,7 @@ import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rqlite.testkit.Eventually;
+import org.rqlite.testkit.Tier;
 
 /// `kill -9` again and again under eight writers: nothing acknowledged is lost, nothing is applied twice
 /// (I1).
@@ -19,6 +20,7 @@ import org.rqlite.testkit.Eventually;
 /// `-Drqlite.kills=500` for the long form, `-Drqlite.seed=` to repeat the moments of a run.
 class KillLoopIT {
     private static final int WRITERS = 8;
+    private static final int EXTRA_KILLS_MAX = 35;
 
     @TempDir
     Path temp;
@@ -30,7 +32,8 @@ class KillLoopIT {
 
     @Test
     void losesNoAcknowledgedWriteAndAppliesNoneTwiceI1() {
-        var kills = Integer.getInteger("rqlite.kills", 40);
+        var kills = 0;
+        var wanted = Integer.getInteger("rqlite.kills", Tier.choose(5, 40));
         var seed = Long.getLong("rqlite.seed", System.nanoTime());
         var random = new SplittableRandom(seed);
         var started = System.nanoTime();
@@ -38,8 +41,10 @@ class KillLoopIT {
         var flags = new String[] {"-raft-snap", "32", "-raft-snap-int", "20ms", "-raft-snap-wal-size", "131072"};
         try (var node = new TestNode(temp.resolve("data"), flags).start()) {
             node.execute(Writers.TABLE);
-            for (var round = 1; round <= kills; round++) {
-                killAndCheck(node, round, random, "-Drqlite.seed=" + seed + " kill " + round);
+            // a few kills may all miss the snapshots
+            while (kills < wanted || (withinSnapshot == 0 && kills < wanted + EXTRA_KILLS_MAX)) {
+                kills++;
+                killAndCheck(node, kills, random, "-Drqlite.seed=" + seed + " kill " + kills);
             }
             assertThat(node.terminate()).isZero();
         }

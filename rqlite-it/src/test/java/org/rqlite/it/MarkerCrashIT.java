@@ -7,30 +7,34 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.FieldSource;
+import org.rqlite.testkit.Tier;
 
 /// The process ends, as by `kill -9`, right after one named step of the marker protocol (I5).
 class MarkerCrashIT {
     private static final String[] FLAGS = {"-raft-snap", "32", "-raft-snap-int", "20ms"};
     private static final int KILLED = 137;
+    static final List<String> SNAPSHOT_STEPS = Tier.cases(
+            "wal-forced",
+            "intent-written",
+            "checkpoint-done",
+            "clean-written",
+            "snapshot-done",
+            "wal-forced:3",
+            "intent-written:3",
+            "checkpoint-done:3",
+            "clean-written:3",
+            "snapshot-done:3");
+    static final List<String> RESTART_STEPS = Tier.cases(
+            "recovery-wal-ready", "recovery-checkpoint-done", "recovery-clean-written", "recovery-markers-done");
+    static final List<String> LOAD_STEPS =
+            Tier.cases("load-moved", "load-written", "load-wal-deleted", "load-renamed", "load-clean-written");
 
     @TempDir
     Path temp;
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "wal-forced",
-                "intent-written",
-                "checkpoint-done",
-                "clean-written",
-                "snapshot-done",
-                "wal-forced:3",
-                "intent-written:3",
-                "checkpoint-done:3",
-                "clean-written:3",
-                "snapshot-done:3"
-            })
+    @FieldSource("SNAPSHOT_STEPS")
     void losesNothingInASnapshotThatEndsAfterI1(String step) {
         try (var node = new TestNode(temp.resolve("data"), FLAGS)) {
             var writers = crashUnderWriters(node, step);
@@ -42,13 +46,7 @@ class MarkerCrashIT {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "recovery-wal-ready",
-                "recovery-checkpoint-done",
-                "recovery-clean-written",
-                "recovery-markers-done"
-            })
+    @FieldSource("RESTART_STEPS")
     void losesNothingInARestartThatEndsAfterI1(String step) {
         try (var node = new TestNode(temp.resolve("data"), FLAGS)) {
             var writers = crashUnderWriters(node, "intent-written:2");
@@ -61,7 +59,7 @@ class MarkerCrashIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"load-moved", "load-written", "load-wal-deleted", "load-renamed", "load-clean-written"})
+    @FieldSource("LOAD_STEPS")
     void aLoadThatEndsAfterAnyStepIsDoneByTheRestartS8(String step) {
         var file = LoadFile.make(temp.resolve("file"), "loaded", 3);
         try (var node = new TestNode(temp.resolve("data"), FLAGS)) {

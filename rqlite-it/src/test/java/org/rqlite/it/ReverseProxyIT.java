@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -18,7 +17,6 @@ import org.rqlite.testkit.Eventually;
 
 /// Reverse proxies speak HTTP/1.0 unless they are told otherwise.
 class ReverseProxyIT {
-    private static final Duration ANSWER_MAX = Duration.ofSeconds(60);
     private static final String NUMBERS =
             "WITH RECURSIVE c(i) AS (SELECT 1 UNION ALL SELECT i+1 FROM c WHERE i < %d) SELECT i, hex(zeroblob(500)) FROM c";
 

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rqlite.testkit.Eventually;
@@ -37,6 +38,7 @@ class StartIT {
     }
 
     /// So that a follower serves at full speed when it comes to lead, or is asked for the first time.
+    @Tag("full")
     @Test
     void aNodeWarmsUpOnceItsStartIsOver() throws Exception {
         try (var node = new TestNode(temp.resolve("data")).start("-Drqlite.warm-up=true")) {

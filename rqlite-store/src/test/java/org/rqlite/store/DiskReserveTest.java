@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +22,7 @@ import org.rqlite.api.Request;
 import org.rqlite.testkit.Eventually;
 
 /// A node that keeps more of its disk in reserve than there is.
+@Tag("full")
 class DiskReserveTest {
     static final UnaryOperator<StoreConfig> ALL_OF_IT = config ->
             config.with(new StoreConfig.Sqlite(2, 100_000_000, true, Duration.ofMinutes(10), Long.MAX_VALUE / 2));

@@ -11,11 +11,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rqlite.api.Halt;
 
 /// A new cluster in an old data folder, from a database file that somebody picked.
+@Tag("full")
 class RefoundingTest {
     private static final Halt NO_HALT = (reason, message, cause) -> {
         throw new AssertionError(reason + " " + message, cause);

@@ -16,7 +16,6 @@ import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -40,7 +39,6 @@ import org.rqlite.store.disk.SnapshotOutcome;
 
 /// The real engine under the real markers: a snapshot at any entry, then the rest of the log, equals the
 /// whole log.
-@Tag("full")
 class ReplayPropertyTest {
     private static final int REQUESTS = 24;
     private static final List<String> SCHEMA = List.of(

@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,7 +23,6 @@ import org.rqlite.disco.testkit.FirstAnswer;
 import org.rqlite.testkit.Authority;
 
 /// A real Consul that takes clients with a certificate of its own authority only.
-@Tag("full")
 class ConsulTlsTest {
     @TempDir
     static Path folder;

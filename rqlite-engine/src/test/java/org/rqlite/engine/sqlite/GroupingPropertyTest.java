@@ -7,19 +7,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rqlite.api.StatementResult;
 import org.rqlite.engine.log.ConnectionState;
 import org.rqlite.engine.log.LoggedRequest;
+import org.rqlite.testkit.Tier;
 
-/// How requests are grouped shows nowhere (A4, I2): 200 seeds, applied one by one, in groups of 7 and in
+/// How requests are grouped shows nowhere (A4, I2): requests are applied one by one, in groups of 7 and in
 /// groups of 64; `-Drqlite.seeds=` tries more.
-@Tag("full")
 class GroupingPropertyTest {
-    private static final int SEEDS_PER_ROUND = Math.max(1, Integer.getInteger("rqlite.seeds", 200) / 10);
+    private static final int SEEDS_PER_ROUND =
+            Math.max(1, Integer.getInteger("rqlite.seeds", Tier.choose(10, 200)) / 10);
     private static final int REQUESTS = 100;
 
     @TempDir

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rqlite.it.LoadFile;
@@ -35,6 +36,7 @@ class BackupFailoverIT {
         if (minio != null) minio.close();
     }
 
+    @Tag("full")
     @Test
     void aLeaderKilledDuringAnUploadLeavesTheLastBackupUsableAndTheNextOneComplete() throws IOException {
         var direct = Rqlited.settings(home, Rqlited.inBucket(minio.endpoint(), "killed"));

@@ -15,7 +15,6 @@ import org.rqlite.it.TestNode;
 import org.rqlite.testkit.Eventually;
 
 /// Backups of a cluster, as a client gets them.
-@Tag("full")
 class BackupIT {
     private static final Duration HOLD_MAX = Duration.ofSeconds(75); // 30 s for a write, as much for the patience of it
     private static final int MEGABYTES = 40;
@@ -52,6 +51,7 @@ class BackupIT {
         }
     }
 
+    @Tag("full")
     @Test
     void aClientThatStandsStillOrHangsUpHoldsSnapshotsForABoundedTime() throws IOException {
         try (var cluster = TestCluster.start(ClusterSpec.of(3))) {

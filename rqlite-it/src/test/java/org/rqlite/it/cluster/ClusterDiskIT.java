@@ -7,12 +7,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rqlite.it.Strace;
 import org.rqlite.testkit.Eventually;
 
 /// What a cluster's disks do to it.
+@Tag("full")
 class ClusterDiskIT {
     @TempDir
     Path temp;

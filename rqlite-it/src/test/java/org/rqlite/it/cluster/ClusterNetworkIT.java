@@ -8,12 +8,14 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.rqlite.it.TestNode;
 import org.rqlite.testkit.Eventually;
 
 /// A cluster whose network breaks, behind proxies and in namespaces of the kernel. All tests of a kind share one.
+@Tag("full")
 class ClusterNetworkIT {
     private final ClusterSpec threeNodes = ClusterSpec.of(3);
 

@@ -9,6 +9,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.rqlite.it.TestNode;
 import org.rqlite.testkit.Eventually;
@@ -19,6 +20,7 @@ class DiskRoomIT {
     private static final String ROWS =
             "(WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i <= %d) SELECT i FROM n)";
 
+    @Tag("full")
     @Test
     void aVacuumThatAFollowerHasNoRoomForIsRefusedAndAllLive() {
         try (var cluster = TestCluster.start(ClusterSpec.of(3).onSmallDisks(256).withFrequentSnapshots())) {
@@ -80,6 +82,7 @@ class DiskRoomIT {
         }
     }
 
+    @Tag("full")
     @Test
     void aReadThatWouldFillTheDiskFailsAlone() {
         try (var cluster = TestCluster.start(ClusterSpec.of(1).onSmallDisks(128))) {
@@ -99,6 +102,7 @@ class DiskRoomIT {
         }
     }
 
+    @Tag("full")
     @Test
     void aReadThatTakesWhatTheLogNeedsIsStopped() {
         var spec = ClusterSpec.of(1).onSmallDisks(512).with("-disk-reserve", "268435456");

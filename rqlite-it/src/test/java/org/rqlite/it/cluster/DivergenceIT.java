@@ -13,6 +13,7 @@ import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 import org.rqlite.it.TestNode;
+import org.rqlite.testkit.Tier;
 
 /// Programs that depend on time, luck, place and on how far a statement got, on three nodes whose clocks, time zones
 /// and locales differ, one of which restarts in the middle: all hold the same (I2, S6, S7).
@@ -32,7 +33,7 @@ class DivergenceIT {
 
     @Test
     void nodesThatLiveInDifferentTimesAndPlacesHoldTheSameI2() {
-        var programs = Integer.getInteger("rqlite.programs", 60);
+        var programs = Integer.getInteger("rqlite.programs", Tier.choose(20, 60));
         var seed = Long.getLong("rqlite.seed", System.nanoTime());
         var random = new SplittableRandom(seed);
         var started = System.nanoTime();

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.rqlite.it.TestNode;
 import org.rqlite.testkit.Eventually;
 
 /// Scripts wait until `/status` names a leader and go on at once, as the test suite of rqlite does.
+@Tag("full")
 class LeaderSeenIT {
     private static final Duration LEADER_MAX = Duration.ofSeconds(60);
     private static final List<String> REQUESTS = List.of(

@@ -17,11 +17,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.rqlite.it.LoadFile;
 import org.rqlite.it.TestNode;
 import org.rqlite.testkit.Eventually;
+import org.rqlite.testkit.Tier;
 
 /// Databases that are loaded into a cluster, as a client does it.
-@Tag("full")
 class LoadIT {
-    private static final int MEGABYTES = Integer.getInteger("rqlite.load.megabytes", 40);
+    private static final int MEGABYTES = Integer.getInteger("rqlite.load.megabytes", Tier.choose(12, 40));
     private static final String LOADED = "200 {\"results\":[]}";
     private static final Duration SOON = Duration.ofSeconds(60);
 
@@ -55,6 +55,7 @@ class LoadIT {
         }
     }
 
+    @Tag("full")
     @Test
     void nodesThatAreKilledMidwayComeToHaveTheSameS8() throws Exception {
         var first = LoadFile.make(folder.resolve("first"), "first", MEGABYTES);

@@ -7,12 +7,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rqlite.it.TestNode;
 import org.rqlite.testkit.Eventually;
 
 /// Two of three nodes lose their disks: nobody can lead any more, each says so, and the survivor hands out what it has.
+@Tag("full")
 class LostMajorityIT {
     @TempDir
     Path folder;

@@ -11,22 +11,26 @@ import java.net.SocketException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.FieldSource;
 import org.rqlite.it.doctor.Doctor;
 import org.rqlite.security.Tls;
 import org.rqlite.testkit.Authority;
 import org.rqlite.testkit.Eventually;
+import org.rqlite.testkit.Tier;
 
 /// Everything that crosses the node-to-node port, with users and each transport.
 class NodeTlsIT {
+    static final List<String> TRANSPORTS = Tier.cases("MUTUAL", "TLS", "PLAIN");
+
     @TempDir
     Path folder;
 
     @ParameterizedTest
-    @EnumSource
+    @FieldSource("TRANSPORTS")
     void aClusterLivesItsWholeLife(Locks.Transport transport) throws IOException {
         var locks = Locks.make(folder);
         try (var cluster = TestCluster.start(
@@ -61,6 +65,7 @@ class NodeTlsIT {
         }
     }
 
+    @Tag("full")
     @Test
     void aStrangerGetsNothingAndBothSidesSayWhy() throws IOException {
         var locks = Locks.make(folder);
@@ -112,6 +117,7 @@ class NodeTlsIT {
 
     private record Stranger(List<String> flags, String hears, String logged) {}
 
+    @Tag("full")
     @Test
     void connectionsThatNeverFinishAHandshakeAreCutAndKeepNobodyOutI10() throws IOException {
         var locks = Locks.make(folder);

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rqlite.it.LoadFile;
@@ -123,6 +124,7 @@ class PermissionsIT {
         }
     }
 
+    @Tag("full")
     @Test
     void aNodeJoinsAndLeavesAsTheLeadersFileAllows() throws IOException {
         var locks = Locks.make(folder);
@@ -164,6 +166,7 @@ class PermissionsIT {
         }
     }
 
+    @Tag("full")
     @Test
     void nobodyFoundsAClusterWithoutThePermission() throws IOException {
         var locks = Locks.make(folder);
@@ -178,6 +181,7 @@ class PermissionsIT {
         }
     }
 
+    @Tag("full")
     @Test
     void aCertificateIsRenewedWhileSixteenClientsWrite() throws IOException {
         var locks = Locks.make(folder);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.rqlite.it.cluster.LyingProxy.Lie;
@@ -12,6 +13,7 @@ import org.rqlite.testkit.Eventually;
 
 /// A check that finds nothing proves nothing: lies to the clients must be found out by the same clients and the same
 /// checks that find nothing in [FaultRunIT].
+@Tag("full")
 class PlantedFaultIT {
     private static final int CLIENTS = 16;
     private static final int ROUNDS = 5;

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -15,6 +16,7 @@ import org.rqlite.it.TestNode;
 /// A cluster whose nodes all lose power at one moment is back by their data folders alone, however young it is: who is
 /// a
 /// member, and where, stands in each node's log before it counts.
+@Tag("full")
 class PowerCutIT {
     private final long seed = Long.getLong("rqlite.seed", System.nanoTime());
     private final Random random = new Random(seed);

@@ -5,14 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rqlite.it.Distribution;
 import org.rqlite.it.TestNode;
 
 /// Three nodes of an earlier build get this one, one after the other, while clients write and read through all of them.
-@Tag("full")
 class RollingUpgradeIT {
     private static final int CLIENTS = 8;
 

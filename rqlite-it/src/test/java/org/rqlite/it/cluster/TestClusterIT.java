@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rqlite.it.TestNode;
@@ -15,6 +16,7 @@ import org.rqlite.it.fault.FakeClock;
 import org.rqlite.testkit.Eventually;
 
 /// The faults themselves, on a cluster of one: does what is said to happen happen?
+@Tag("full")
 class TestClusterIT {
     @TempDir
     Path temp;

@@ -10,12 +10,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rqlite.it.guide.SecurityGuide;
 import org.rqlite.testkit.Eventually;
 
 /// `packaging/docker/compose.yaml`, brought up by Compose itself.
+@Tag("full")
 class ComposeIT {
     private static final Path FILE = Path.of(System.getProperty("basedir", ""), "../packaging/docker/compose.yaml")
             .toAbsolutePath()

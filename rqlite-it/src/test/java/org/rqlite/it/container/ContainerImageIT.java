@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +22,7 @@ import org.rqlite.testkit.Ports;
 
 /// The container image, built from its Dockerfile and run by a real engine as the manifest for Kubernetes runs it: not
 /// as root, without capabilities, on a root file system that cannot be written.
+@Tag("full")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ContainerImageIT {
     private static final Path PACKAGING = Path.of(System.getProperty("basedir", ""), "../packaging")

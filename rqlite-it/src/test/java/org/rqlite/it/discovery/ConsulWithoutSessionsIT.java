@@ -4,11 +4,13 @@ package org.rqlite.it.discovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.rqlite.disco.testkit.ConsulServer;
 import org.rqlite.testkit.Eventually;
 
 /// Nodes whose token may write their keys and make no session, as suffices for rqlite.
+@Tag("full")
 class ConsulWithoutSessionsIT {
     @Test
     void aClusterFormsAndItsKeyFollowsTheLeaderK2() {

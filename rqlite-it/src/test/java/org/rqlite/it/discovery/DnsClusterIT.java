@@ -15,6 +15,7 @@ import org.rqlite.disco.testkit.DnsServer;
 import org.rqlite.it.fault.Family;
 
 /// Clusters that form by the records of a real DNS server, whatever happens to their nodes.
+@Tag("full")
 class DnsClusterIT {
     @TempDir
     Path folder;

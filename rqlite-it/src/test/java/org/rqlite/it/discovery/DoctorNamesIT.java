@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +20,7 @@ import org.rqlite.it.doctor.Doctor;
 import org.rqlite.it.fault.NetworkNamespaces;
 
 /// The doctor finds what is wrong with the answers of a real DNS server; each cause is made for real.
+@Tag("full")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DoctorNamesIT {
     private static final String CHECK = "discovery";

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rqlite.it.TestNode;
@@ -13,6 +14,7 @@ import org.rqlite.it.doctor.Doctor;
 import org.rqlite.testkit.Ports;
 
 /// The doctor finds what is wrong with a real Consul or etcd and the keys in it; each cause is made for real.
+@Tag("full")
 abstract class DoctorRegistryContract {
     private static final String CHECK = "discovery";
 

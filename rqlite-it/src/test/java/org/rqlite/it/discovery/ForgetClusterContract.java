@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rqlite.it.TestNode;
@@ -18,6 +19,7 @@ import org.rqlite.it.doctor.Doctor;
 import org.rqlite.testkit.Eventually;
 
 /// `rqlited doctor -forget-cluster` gives up a cluster that is gone for good, and no other (K3).
+@Tag("full")
 abstract class ForgetClusterContract {
     private static final Duration FORGOTTEN_MAX = Duration.ofSeconds(30);
     private static final String CHECK = "forget-cluster";

@@ -11,6 +11,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -24,6 +25,7 @@ import org.rqlite.testkit.Eventually;
 ///
 /// Until the store says that its cluster is formed, others found one instead. From then on they wait for it, or for a
 /// person.
+@Tag("full")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class FounderCrashContract {
     private static final Duration LEASE_MAX = Duration.ofSeconds(21);

@@ -4,12 +4,14 @@ package org.rqlite.it.discovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rqlite.it.TestNode;
 import org.rqlite.it.cluster.Json;
 
 /// What an rqlite has left in the store, whose keys have no end, before nodes with empty disks come (K3).
+@Tag("full")
 abstract class LeftKeysContract {
     @TempDir
     Path home;

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rqlite.it.PluginJar;
@@ -70,6 +71,7 @@ class ProviderGuideIT {
         PluginJar.compile(temp, plugins.resolve("peers.jar"), sources);
     }
 
+    @Tag("full")
     @Test
     void threeNodesFindEachOtherByIt() {
         try (var scenario = new Scenario(new PeersFile(temp.resolve("peers")))) {

@@ -8,11 +8,13 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.rqlite.testkit.Eventually;
 
 /// Clusters that form by a real Consul and a real etcd, whatever happens to nodes and store (K1-K4).
+@Tag("full")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class RegistryClusterContract {
     private static final Duration KEY_MAX = Duration.ofSeconds(30);

@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.rqlite.it.TestNode;
 import org.rqlite.testkit.Elapsed;
 import org.rqlite.testkit.Eventually;
 
 /// A Consul or an etcd that is down, frozen or emptied hurts no cluster, and a late write hurts no key (K2-K4).
+@Tag("full")
 abstract class RegistryOutageContract {
     private static final Duration KEY_MAX = Duration.ofSeconds(30);
     private static final Duration FROZEN = Duration.ofSeconds(Long.getLong("rqlite.frozen", 15)); // longer than a lease

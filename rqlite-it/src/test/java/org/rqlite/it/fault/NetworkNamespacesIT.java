@@ -10,10 +10,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.rqlite.testkit.Eventually;
 
 /// Namespaces of the kernel, with a web server of the JDK in the place of each node.
+@Tag("full")
 class NetworkNamespacesIT {
     private static final String JAVA =
             Path.of(System.getProperty("java.home"), "bin", "java").toString();

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rqlite.it.TestNode;
@@ -15,6 +16,7 @@ import org.rqlite.it.backup.Minio;
 import org.rqlite.testkit.Ports;
 
 /// The way from nothing to a tested restore in `docs/operating/backup.md`, typed into one shell as written.
+@Tag("full")
 class BackupGuideIT {
     @TempDir
     Path home;

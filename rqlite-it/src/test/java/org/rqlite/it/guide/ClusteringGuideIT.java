@@ -10,6 +10,7 @@ import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.rqlite.it.cluster.Json;
 
 /// The commands of `docs/operating/clustering.md`, as written, on machines as it names them.
+@Tag("full")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ClusteringGuideIT {
     private static final String DOCUMENT = "operating/clustering.md";

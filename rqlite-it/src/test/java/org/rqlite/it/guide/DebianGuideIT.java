@@ -9,11 +9,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rqlite.testkit.Eventually;
 
 /// The package for Debian, installed on a fresh one by the commands of the README.
+@Tag("full")
 class DebianGuideIT {
     private static final Path BUILT =
             Path.of(System.getProperty("basedir", ""), "../packaging/target").toAbsolutePath();

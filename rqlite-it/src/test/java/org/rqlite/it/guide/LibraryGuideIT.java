@@ -7,12 +7,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rqlite.it.Distribution;
 import org.rqlite.it.fault.Command;
 
 /// The command of `docs/library.md` that needs an unpacked archive; `examples/run` types the others.
+@Tag("full")
 class LibraryGuideIT {
     @Test
     void aNodeCanBeMadeThatKnowsOneMode(@TempDir Path home) throws Exception {

@@ -19,6 +19,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rqlite.it.TestNode;
@@ -26,6 +27,7 @@ import org.rqlite.it.fault.Command;
 
 /// The commands of `docs/operating/migration.md` and `backup.md`, as written; the first on what rqlite leaves and
 /// answers.
+@Tag("full")
 class MigrationGuideIT {
     private static final List<List<String>> ROWS = List.of(List.of("fiona"), List.of("sinead"));
 

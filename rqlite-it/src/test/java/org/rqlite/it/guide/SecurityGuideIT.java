@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rqlite.it.Session;
@@ -22,6 +23,7 @@ import org.rqlite.it.cluster.SqlClient;
 import org.rqlite.testkit.Eventually;
 
 /// The pages on users, HTTPS and TLS between nodes, as a reader types them.
+@Tag("full")
 class SecurityGuideIT {
     private static final String CLUSTER = "operating/node-tls.md";
 

@@ -21,12 +21,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.rqlite.api.ConsistencyLevel;
 import org.rqlite.api.Request;
 import org.rqlite.testkit.Eventually;
+import org.rqlite.testkit.Tier;
 
 /// Whatever clients send, a node answers as documented, changes nothing that it refused, keeps nothing, and serves on.
 ///
 /// `-Drqlite.cases=100000` for the long form, `-Drqlite.seed=` to draw the same requests again.
 class FuzzIT {
-    private static final int CASES = Integer.getInteger("rqlite.cases", 3000);
+    private static final int CASES = Integer.getInteger("rqlite.cases", Tier.choose(500, 3000));
     private static final int DEADLINE_MILLIS = 15_000;
     private static final long HEAP_MORE_MAX = 48L << 20;
     private static final Pattern STATUS = Pattern.compile("HTTP/1\\.[01] ([1-5][0-9][0-9]) .*");

@@ -11,12 +11,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rqlite.testkit.Eventually;
 
 /// Three nodes, then five, that are given the arguments of the manifest and nothing else, find each other by the
 /// headless service's name, whatever becomes of their addresses.
+@Tag("full")
 class StatefulSetIT {
     private static final Duration WHOLE_MAX = Duration.ofSeconds(60);
     private static final Pattern REACHABLE = Pattern.compile("\"reachable\":true");

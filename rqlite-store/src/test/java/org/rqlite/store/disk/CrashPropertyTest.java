@@ -5,25 +5,26 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.rqlite.store.disk.Marker.Kind;
 import org.rqlite.store.disk.MarkerFiles.Found;
+import org.rqlite.testkit.Tier;
 
 /// One node crashed again and again at random moments: between entries, at any step of a snapshot, a restart included.
 ///
 /// A crash is imitated by copying the folder; half of the time all is damaged that nobody had forced, as a power cut
 /// may do.
-@Tag("full")
 class CrashPropertyTest {
     @TempDir
     Path temp;
 
     static LongStream seeds() {
         var seed = Long.getLong("rqlite.seed");
-        return seed != null ? LongStream.of(seed) : LongStream.range(0, Integer.getInteger("rqlite.seeds", 12));
+        return seed != null
+                ? LongStream.of(seed)
+                : LongStream.range(0, Integer.getInteger("rqlite.seeds", Tier.choose(3, 12)));
     }
 
     @ParameterizedTest

@@ -7,13 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.rqlite.store.propose.ProposerModel.Event;
 import org.rqlite.testkit.Seeds;
 
 /// Proposer and leader change (S9): every short history, and long random ones.
-@Tag("full")
 class ProposerModelTest {
     private static final List<Event> EVENTS = List.of(Event.values());
     private static final int DEPTH = 4; // 15 events: 50,625 histories
