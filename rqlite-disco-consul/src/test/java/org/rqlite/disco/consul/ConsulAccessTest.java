@@ -37,7 +37,7 @@ class ConsulAccessTest {
 
     @AfterAll
     static void stop() {
-        server.close();
+        if (server != null) server.close(); // null if the tests are skipped
     }
 
     @Test

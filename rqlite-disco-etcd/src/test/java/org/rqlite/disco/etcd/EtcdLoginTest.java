@@ -43,7 +43,7 @@ class EtcdLoginTest {
 
     @AfterAll
     static void stop() {
-        server.close();
+        if (server != null) server.close(); // null if the tests are skipped
     }
 
     @Test
