@@ -16,6 +16,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -268,7 +269,9 @@ class NodeTest {
     }
 
     private void awaitLog(String text) {
-        Eventually.passes(() -> assertThat(log.toString(StandardCharsets.UTF_8)).contains(text));
+        Eventually.passes(
+                Duration.ofSeconds(20),
+                () -> assertThat(log.toString(StandardCharsets.UTF_8)).contains(text));
     }
 
     private Path data() {
@@ -277,6 +280,7 @@ class NodeTest {
 
     private void awaitReady() {
         Eventually.passes(
+                Duration.ofSeconds(20),
                 () -> assertThat(assertDoesNotThrow(() -> get("/readyz"))).contains("[+]db ok"));
     }
 

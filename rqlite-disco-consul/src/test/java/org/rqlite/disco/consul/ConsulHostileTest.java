@@ -29,6 +29,7 @@ class ConsulHostileTest {
     private static final String OK = "HTTP/1.1 200 OK\r\nX-Consul-Index: 7\r\n";
     private static final Duration LONGEST_CALL = Duration.ofMillis(10_500);
 
+    @Tag("alone")
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -56,7 +57,9 @@ class ConsulHostileTest {
     void aReadTakesNothingForAnAnswerThatIsNone(String answer) {
         try (var server = HostileServer.answering(answer);
                 var registry = open(server)) {
-            assertThatThrownBy(() -> registry.read("x")).isInstanceOf(DiscoveryException.class);
+            var time = Elapsed.of(
+                    () -> assertThatThrownBy(() -> registry.read("x")).isInstanceOf(DiscoveryException.class));
+            assertThat(time).isLessThan(LONGEST_CALL);
         }
     }
 
@@ -94,6 +97,7 @@ class ConsulHostileTest {
         }
     }
 
+    @Tag("alone")
     @Test
     void aHugeAnswerIsCutOff() {
         var piece = "x".repeat(1 << 16).getBytes(StandardCharsets.ISO_8859_1);
@@ -108,9 +112,11 @@ class ConsulHostileTest {
                     }
                 });
                 var registry = open(server)) {
-            assertThatThrownBy(() -> registry.read("x"))
+            var time = Elapsed.of(() -> assertThatThrownBy(() -> registry.read("x"))
                     .isInstanceOf(DiscoveryException.class)
-                    .hasMessageContaining("more than 1048576 bytes");
+                    .hasMessageContaining("more than 1048576 bytes"));
+
+            assertThat(time).isLessThan(LONGEST_CALL);
             assertThat(taken.get()).isLessThan(64L << 20); // of 6 GB; the rest is what sockets hold
         }
     }

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +22,7 @@ import org.rqlite.api.disco.RegistryDiscovery.Hold;
 import org.rqlite.disco.testkit.EtcdServer;
 import org.rqlite.disco.testkit.FirstAnswer;
 import org.rqlite.testkit.Authority;
+import org.rqlite.testkit.Elapsed;
 
 /// A real etcd that takes clients with a certificate of its own authority only.
 class EtcdTlsTest {
@@ -66,31 +68,37 @@ class EtcdTlsTest {
         }
     }
 
+    @Tag("alone")
     @Test
     void anAuthorityThatDidNotSignIsRefused() {
         refused("https://", files(others, ours), "certification path");
     }
 
+    @Tag("alone")
     @Test
     void theAuthoritiesOfTheJdkAreTakenWhenNoneIsNamed() {
         refused("https://", "", "certification path");
     }
 
+    @Tag("alone")
     @Test
     void anotherNameIsRefused() {
         refused("https://", files(ours, ours) + ", \"TLS\": {\"ServerName\": \"other.example\"}", "other.example");
     }
 
+    @Tag("alone")
     @Test
     void aClientWithoutCertificateIsRefused() {
         refused("https://", ", \"trusted-ca-file\": \"" + ours.own().certificate() + "\"", "certificate");
     }
 
+    @Tag("alone")
     @Test
     void aClientWithTheCertificateOfOthersIsRefused() {
         refused("https://", files(ours, others), "certificate");
     }
 
+    @Tag("alone")
     @Test
     void clearTextDoesNotWork() {
         refused("http://", "", "127.0.0.1");
@@ -109,7 +117,9 @@ class EtcdTlsTest {
             assertThatThrownBy(() -> registry.checkAndSet("x", Optional.empty(), "x", Hold.LEASED))
                     .isInstanceOf(DiscoveryException.class)
                     .hasMessageContaining(reason);
-            assertThatThrownBy(() -> registry.read("x")).isInstanceOf(DiscoveryException.class);
+            var time = Elapsed.of(
+                    () -> assertThatThrownBy(() -> registry.read("x")).isInstanceOf(DiscoveryException.class));
+            assertThat(time).isLessThan(Duration.ofSeconds(10));
         }
     }
 

@@ -20,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import javax.net.ssl.SSLParameters;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -109,6 +110,7 @@ class HttpsTest {
         }
     }
 
+    @Tag("alone")
     @Test
     void aHandshakeThatStallsIsCutH3() throws IOException {
         var day = Duration.ofDays(1);
@@ -117,7 +119,7 @@ class HttpsTest {
                 var client = new RawClient(node.address())) {
             client.send(new byte[] {Tls.HANDSHAKE, 3, 3, 1, 0});
 
-            client.awaitClose();
+            assertThat(client.awaitClose()).isLessThan(Duration.ofSeconds(10));
         }
     }
 

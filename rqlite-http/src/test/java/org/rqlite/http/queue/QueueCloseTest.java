@@ -11,21 +11,27 @@ import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.rqlite.api.LeaderNotFoundException;
 import org.rqlite.api.OverloadedException;
+import org.rqlite.testkit.Elapsed;
 import org.rqlite.testkit.Eventually;
 
 /// What becomes of queued writes when the node stops.
 class QueueCloseTest {
+    @Tag("alone")
     @Test
     void writesWhatIsQueuedAtOnce() throws Exception {
         var queues = new Queues(Queues.batches(100, Duration.ofHours(1)));
         for (var i = 0; i < 250; i++) queues.put("W" + i);
 
-        queues.close();
-        queues.close(); // again
+        var time = Elapsed.of(() -> {
+            queues.close();
+            queues.close(); // again
+        });
 
+        assertThat(time).isLessThan(Duration.ofSeconds(10));
         assertThat(queues.database.written)
                 .containsExactlyElementsOf(
                         IntStream.range(0, 250).mapToObj(i -> "W" + i).toList());

@@ -9,9 +9,10 @@ import org.rqlite.it.fault.SmallDisk;
 import org.rqlite.testkit.Tier;
 
 /// Sixteen clients of three nodes under faults of every kind: nothing acknowledged is lost, nothing is stale, nothing
-/// is there twice, and in the end all nodes hold the same (I1, I2, I4, A7, S9). The quick tier draws six kinds of
-/// fault,
-/// and the full tier goes through all of them. Disks get full only where the user may mount a tmpfs.
+/// is there twice, and in the end all nodes hold the same (I1, I2, I4, A7, S9).
+///
+/// The quick tier draws six kinds of fault, and the full tier goes through all of them. Disks get full only where the
+/// user may mount a tmpfs.
 ///
 /// `-Drqlite.faults=1000` for the long form, `-Drqlite.seed=` to draw the same faults again,
 /// `-Drqlite.fault-kinds=PAUSE` to look into one kind.

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rqlite.store.peer.PeerException.Kind;
 import org.rqlite.store.wait.Polling;
+import org.rqlite.testkit.Elapsed;
 import org.rqlite.testkit.Ports;
 
 class PeerAskTest {
@@ -139,13 +140,16 @@ class PeerAskTest {
         }
     }
 
+    @Tag("alone")
     @Test
     void aPortThatNobodyListensOnIsUnreachableAtOnce() throws IOException {
         var port = Ports.free();
         try (var client = PeerNode.client()) {
+            var time =
+                    Elapsed.of(() -> assertThatFails(() -> client.ask("127.0.0.1:" + port, ANY, SOON), Kind.UNREACHABLE)
+                            .hasMessageContaining("refused"));
 
-            assertThatFails(() -> client.ask("127.0.0.1:" + port, ANY, SOON), Kind.UNREACHABLE)
-                    .hasMessageContaining("refused");
+            assertThat(time).isLessThan(SOON);
         }
     }
 
