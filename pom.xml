@@ -564,22 +564,6 @@
         <version>3.11.0</version>
         <configuration>
           <java>
-            <!-- palantir 2.103 breaks a long `/// @param` line without the slashes; so we break it first, twice at most -->
-            <replaceRegex>
-              <name>long doc tag</name>
-              <searchRegex>(?m)^(?=.{113})( *)(/// @.*)(?&lt;=^.{1,112}) (\S.*)$</searchRegex>
-              <replacement>$1$2&#10;$1/// $3</replacement>
-            </replaceRegex>
-            <replaceRegex>
-              <name>long doc line</name>
-              <searchRegex>(?m)^(?=.{121})( *)(///.*)(?&lt;=^.{1,120}) (\S.*)$</searchRegex>
-              <replacement>$1$2&#10;$1/// $3</replacement>
-            </replaceRegex>
-            <replaceRegex>
-              <name>long doc line, again</name>
-              <searchRegex>(?m)^(?=.{121})( *)(///.*)(?&lt;=^.{1,120}) (\S.*)$</searchRegex>
-              <replacement>$1$2&#10;$1/// $3</replacement>
-            </replaceRegex>
             <palantirJavaFormat>
               <version>${palantir.version}</version>
             </palantirJavaFormat>
@@ -732,7 +716,7 @@
       </build>
     </profile>
     <profile>
-      <!-- ./dev install: what others get beside a jar (A22) -->
+      <!-- ./dev install: what others get beside a jar -->
       <id>publish</id>
       <build>
         <plugins>

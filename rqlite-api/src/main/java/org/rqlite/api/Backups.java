@@ -11,7 +11,7 @@ public interface Backups {
     /// @param sink takes the bytes
     /// @throws LeaderNotFoundException if the leader's copy is wanted and no leader answered in time
     /// @throws OverloadedException if too many are under way, or the copy could not be made now; the message
-    /// says why
+    ///     says why
     /// @throws DatabaseException likewise; whatever was handed over before any of them is no backup
     /// @throws SinkClosedException if `sink` threw it
     void backUp(Backup backup, BackupSink sink);

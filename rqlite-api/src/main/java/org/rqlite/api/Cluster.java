@@ -27,7 +27,7 @@ public interface Cluster {
     /// Who belongs to the cluster, reachable or not.
     ///
     /// @return voters and learners as far as this node knows, sorted by id; empty while it belongs to no
-    /// cluster; never blocks
+    ///     cluster; never blocks
     /// @throws NotOpenException if the store is not open
     List<Peer> members();
 
@@ -35,7 +35,7 @@ public interface Cluster {
     ///
     /// @param timeout longest wait for each; positive
     /// @return one report a member, voters and learners, sorted by id; empty while this node belongs to no
-    /// cluster
+    ///     cluster
     /// @throws NotOpenException if the store is not open
     List<NodeReport> nodes(Duration timeout);
 

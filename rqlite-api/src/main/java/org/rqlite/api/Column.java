@@ -5,7 +5,7 @@ package org.rqlite.api;
 ///
 /// @param name as SQLite names it; not unique within a result
 /// @param declaredType the type in the table's definition, verbatim; empty for an expression or an untyped
-/// column
+///     column
 /// @param table that the values come from, not its alias; empty for an expression, or if it was not looked for
 public record Column(String name, String declaredType, String table) {
     /// A column whose table was not looked for.

@@ -21,17 +21,15 @@ public interface Loads {
     ///
     /// @param database the file or text
     /// @param timeout longest wait for a leader, not for the load: that is bounded by the size of the file;
-    /// positive
+    ///     positive
     /// @return which entry of the log it was, and which node has taken it
-    /// @throws InvalidDatabaseException if it is no whole database, nothing was changed; or a statement
-    /// of the text
-    /// failed, and the message says which and what was loaded before
+    /// @throws InvalidDatabaseException if it is no whole database, nothing was changed; or a statement of the
+    ///     text failed, and the message says which and what was loaded before
     /// @throws RequestTooLargeException if it is larger than [#BYTES_MAX] or the disk has no room; nothing was
-    /// changed
+    ///     changed
     /// @throws LeaderNotFoundException if no leader answered in time; nothing was changed
     /// @throws OverloadedException if another load is under way, or leadership was lost before the last piece;
-    /// the
-    /// message says that nothing was changed
+    ///     the message says that nothing was changed
     /// @throws CommitUnknownException if it may have been loaded
     /// @throws DatabaseException likewise, each saying what is certain
     Served load(DatabaseSource database, Duration timeout);

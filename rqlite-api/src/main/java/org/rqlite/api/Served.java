@@ -7,7 +7,7 @@ import java.util.Optional;
 ///
 /// @param raftIndex index of the log entry that carried it, counted from 1; 0 if it did not go through the log
 /// @param servedBy advertised node-to-node address of the node that served it in place of the one asked; empty
-/// if that one did itself
+///     if that one did itself
 public record Served(long raftIndex, Optional<String> servedBy) {
     /// Served from this node's database, without the log.
     public static final Served LOCALLY = new Served(0);
@@ -15,7 +15,7 @@ public record Served(long raftIndex, Optional<String> servedBy) {
     /// Served by the node that was asked.
     ///
     /// @param raftIndex index of the log entry that carried it, counted from 1; 0 if it did not go through the
-    /// log
+    ///     log
     public Served(long raftIndex) {
         this(raftIndex, Optional.empty());
     }

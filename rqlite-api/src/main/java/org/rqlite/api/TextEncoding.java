@@ -54,7 +54,7 @@ public enum TextEncoding {
     ///
     /// @param text in any of these encodings
     /// @return the array given if it is that already, else another one; what is malformed in UTF-16 is replaced
-    /// by U+FFFD
+    ///     by U+FFFD
     public static byte[] toUtf8(byte[] text) {
         return switch (of(text)) {
             case UTF_8 -> text;

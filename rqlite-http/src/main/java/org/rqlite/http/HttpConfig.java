@@ -13,8 +13,8 @@ import org.rqlite.http.guard.FileLimit;
 /// @param limits what clients may use
 /// @param timeouts how long clients may take
 /// @param queue how writes are queued
-/// @param shutdownGrace how long [HttpServer#close()] waits for running requests, and
-/// [HttpServer#stopQueue()] for queued writes
+/// @param shutdownGrace how long [HttpServer#close()] waits for running requests, and [HttpServer#stopQueue()]
+///     for queued writes
 public record HttpConfig(
         String host,
         int port,
@@ -98,7 +98,7 @@ public record HttpConfig(
     ///
     /// @param bodyBytesMax bytes of one request's body; at least 1 KB
     /// @param memoryBytes bytes of heap that all requests under way may use together, at least four times a
-    /// body
+    ///     body
     /// @param connectionsMax more wait in the backlog; must be well below the file descriptors of the process
     public record Limits(long bodyBytesMax, long memoryBytes, int connectionsMax) {
         private static final long BODY_MAX = 64L * 1024 * 1024;

@@ -24,8 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.rqlite.testkit.Eventually;
 
 /// Ten thousand clients that do nothing, two thousand that are slow, and one that takes 64 MB in small bites, on a heap
-/// of
-/// 160 MB: all others are served as ever (H12).
+/// of 160 MB: all others are served as ever (H12).
 @Tag("alone")
 class CrowdIT {
     private static final int IDLE = Math.clamp((filesMax() - 2000) * 4L / 5, 200, 10_000);

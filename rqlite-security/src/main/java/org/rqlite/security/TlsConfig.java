@@ -21,6 +21,6 @@ public record TlsConfig(Optional<Pair> own, Optional<Path> authorities, Verify c
     ///
     /// @param certificate whether it needs one that is trusted
     /// @param name of a client its common name, or empty for any; of a server its name, or empty for the dialed
-    /// host
+    ///     host
     public record Verify(boolean certificate, String name) {}
 }

@@ -140,7 +140,7 @@ public record StoreConfig(
     /// Who the node is.
     ///
     /// @param nodeId unique in the cluster, never changed; empty for the one on disk or else the advertised
-    /// address
+    ///     address
     /// @param version of the program, as `/nodes` shows it
     public record Identity(Optional<String> nodeId, String version) {
         /// No id given, version unknown.
@@ -226,7 +226,7 @@ public record StoreConfig(
     /// @param heartbeatTimeout a follower that hears nothing for so long may stand for election
     /// @param electionTimeout the most that chance adds to it, so that not all stand at once
     /// @param applyTimeout longest time for one entry of the log to be committed and applied; then its fate is
-    /// unknown
+    ///     unknown
     /// @param commitTimeout how long a follower may not know of a commit, where no further entry tells it
     public record Raft(
             Duration heartbeatTimeout, Duration electionTimeout, Duration applyTimeout, Duration commitTimeout) {
@@ -263,8 +263,8 @@ public record StoreConfig(
     /// Limits of the database engine.
     ///
     /// @param readers read-only connections, 1 or more
-    /// @param lengthMax largest text, BLOB or row in bytes, at least 1024; one call of a function on it
-    /// cannot be interrupted
+    /// @param lengthMax largest text, BLOB or row in bytes, at least 1024; one call of a function on it cannot
+    ///     be interrupted
     /// @param mmap whether readers map the database file into memory
     /// @param writeBudget time whose worth of steps a write may take if its client set no limit (S6)
     /// @param diskReserve bytes of the disk that the database may not grow into; 0 for none

@@ -18,8 +18,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import org.rqlite.store.wait.Polling;
 
-/// The way from one node to another over loopback, which can be cut: then bytes stay on the way, as when a
-/// cable is
+/// The way from one node to another over loopback, which can be cut: then bytes stay on the way, as when a cable is
 /// pulled, and nobody is told.
 final class Link implements AutoCloseable {
     private final ServerSocket door;

@@ -4,11 +4,10 @@ package org.rqlite.api.disco;
 /// What an operator gave to a discovery mode.
 ///
 /// @param config the text of `-disco-config`, environment variables already expanded: JSON, or empty for
-/// defaults
+///     defaults
 /// @param key `-disco-key`: the name under which the nodes of one cluster find each other; not empty
 /// @param nodePort the port of this node's own `-raft-addr`, 1..65535: the default for a mode whose source
-/// knows hosts but
-/// no ports
+///     knows hosts but no ports
 public record DiscoverySettings(String config, String key, int nodePort) {
     /// Checks key and port.
     public DiscoverySettings {

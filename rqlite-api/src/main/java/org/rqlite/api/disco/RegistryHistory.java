@@ -63,7 +63,7 @@ public final class RegistryHistory {
     /// The facts for `/status`.
     ///
     /// @return `last_contact`, `last_error` if something failed since, `lease` if there is one; the caller's
-    /// own
+    ///     own
     public SortedMap<String, Diagnostic> facts() {
         var seen = contact.get();
         var facts = new TreeMap<String, Diagnostic>();

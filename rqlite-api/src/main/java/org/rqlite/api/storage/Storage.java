@@ -11,8 +11,7 @@ import java.util.function.Consumer;
 /// One folder of objects, in which backups are kept. Names have no slash.
 ///
 /// Any thread may call. A call blocks, and ends soon after its thread is interrupted; memory does not depend on the
-/// size
-/// of an object. Messages of exceptions go to the log and to `/status`: they name the cure, and no secret.
+/// size of an object. Messages of exceptions go to the log and to `/status`: they name the cure, and no secret.
 public interface Storage extends AutoCloseable {
     /// Follows the name of a backup in that of its checksum, a text as `sha256sum` writes it.
     String SUM_SUFFIX = ".sha256";

@@ -22,9 +22,8 @@ import org.rqlite.api.text.NearestName;
 /// The settings of a discovery mode, given as a JSON object.
 ///
 /// A provider asks for each key that it knows, then calls [#end()]: what was not asked for is a fault, and all faults
-/// are
-/// told at once. A key's letters may be of either case and `null` counts as absent, as Go's `encoding/json` has it. No
-/// message holds a value of a text: it may be a password. For one thread.
+/// are told at once. A key's letters may be of either case and `null` counts as absent, as Go's `encoding/json` has it.
+/// No message holds a value of a text: it may be a password. For one thread.
 public final class DiscoveryConfig {
     private static final String BYTE_ORDER_MARK = "\uFEFF"; // some editors put it in front
     private static final int EXPONENT_MAX = 400; // beyond any double
@@ -60,7 +59,7 @@ public final class DiscoveryConfig {
     /// @param json an object, or nothing but space: then nothing is given
     /// @return its settings, none of them checked yet
     /// @throws DiscoveryConfigException if it is no JSON object; names the place and the likely cause, quotes
-    /// nothing else
+    ///     nothing else
     public static DiscoveryConfig parse(String json) {
         return new DiscoveryConfig(json);
     }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param status its status
 /// @param index Consul's header `X-Consul-Index`; empty if there is none, which means that it is not Consul who
-/// answers
+///     answers
 /// @param body at most [Exchange#BODY_BYTES_MAX]
 record ConsulAnswer(int status, OptionalLong index, Buffer body) {
     private static final int SHOWN = 200;

@@ -9,8 +9,7 @@ import org.rqlite.api.disco.HostPort;
 import org.rqlite.disco.config.DiscoveryConfig;
 
 /// Reads `address` and `scheme`, and `CONSUL_HTTP_ADDR` and `CONSUL_HTTP_SSL` where they are not given, with the
-/// meaning
-/// that Consul's own client gives them.
+/// meaning that Consul's own client gives them.
 ///
 /// @param json the whole config
 /// @param environment of Consul's own tools

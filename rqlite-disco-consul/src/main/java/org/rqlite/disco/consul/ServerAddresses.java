@@ -16,8 +16,7 @@ import org.rqlite.api.disco.HostPort;
 import org.rqlite.disco.config.TimeLeft;
 
 /// Where Consul can be connected to. A name is looked up anew for each call, so that a Consul that moves is followed;
-/// by
-/// the system's resolver, so that hosts files and the like count, and not by that of Vert.x. For any thread.
+/// by the system's resolver, so that hosts files and the like count, and not by that of Vert.x. For any thread.
 final class ServerAddresses {
     private final Place place;
     private final AtomicInteger failures = new AtomicInteger();

@@ -10,8 +10,7 @@ import java.util.stream.Stream;
 /// The cache that the JDK keeps in front of the system's resolver. It knows no TTL: 30 s for an answer, 10 s for none.
 ///
 /// It can be told once only, before the first look-up of the process, so that is the program's business and not that of
-/// a
-/// provider; the server does it first of all.
+/// a provider; the server does it first of all.
 final class JvmAddressCache {
     private static final String ANSWERS = "networkaddress.cache.ttl";
     private static final String FAILURES = "networkaddress.cache.negative.ttl";

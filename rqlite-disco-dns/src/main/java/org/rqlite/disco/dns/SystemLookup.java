@@ -18,10 +18,8 @@ import org.rqlite.api.disco.HostPort;
 /// Asks the system's resolver under a deadline.
 ///
 /// `getaddrinfo` has none: with its usual settings, three dead servers cost half a minute, and nothing can interrupt
-/// it. So
-/// it runs on a platform thread of its own, one at most: a caller whose look-up did not end in time leaves it running,
-/// and
-/// the next one waits for the same.
+/// it. So it runs on a platform thread of its own, one at most: a caller whose look-up did not end in time leaves it
+/// running, and the next one waits for the same.
 final class SystemLookup implements AddressSource {
     static final Duration DEADLINE = Duration.ofSeconds(9); // the SPI allows 10
     private static final int ADDRESSES_MAX = 256;

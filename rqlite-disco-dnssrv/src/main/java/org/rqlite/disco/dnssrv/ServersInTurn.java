@@ -24,8 +24,8 @@ import org.xbill.DNS.TSIG;
 /// Asks one server after the other, twice round at most, as the C library does.
 ///
 /// dnsjava's own would take the first server's SERVFAIL or REFUSED for an answer. The second round goes without EDNS,
-/// which
-/// old servers refuse. Whoever answered last is asked first, so that a silent server costs one question and not all.
+/// which old servers refuse. Whoever answered last is asked first, so that a silent server costs one question and not
+/// all.
 final class ServersInTurn implements Resolver {
     private static final int ROUNDS = 2;
     private static final int DATAGRAM_BYTES = 1232; // what passes everywhere unfragmented (DNS flag day 2020)

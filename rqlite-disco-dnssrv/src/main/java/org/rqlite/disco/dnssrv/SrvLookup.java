@@ -25,8 +25,7 @@ final class SrvLookup {
     private static final int ADDRESSES_MAX = 256;
     private static final int REASONS_SHOWN = 3;
     // priority: the lower the earlier; weight: the higher the earlier. RFC 2782 draws by weight, to spread clients: a
-    // node
-    // asks all of them anyhow, and a list that changes by luck could not be told from one that changed
+    // node asks all of them anyhow, and a list that changes by luck could not be told from one that changed
     private static final Comparator<SRVRecord> ORDER = Comparator.comparingInt(SRVRecord::getPriority)
             .thenComparingInt(record -> -record.getWeight())
             .thenComparing(record -> record.getTarget().toString())

@@ -45,8 +45,7 @@ import org.xbill.DNS.Type;
 /// again.
 class HostileServerTest {
     // a right answer must come within these, also to the first question of a process on a busy machine; a server that
-    // is
-    // alone is asked twice, however long the search may take
+    // is alone is asked twice, however long the search may take
     private static final Timing PATIENT =
             new Timing(Duration.ofSeconds(5), Duration.ofSeconds(20), Duration.ofSeconds(20));
     // where none comes

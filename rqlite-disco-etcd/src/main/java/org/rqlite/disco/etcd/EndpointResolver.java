@@ -20,8 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.rqlite.api.disco.HostPort;
 
 /// Finds all addresses of all endpoints, and again whenever a connection is lost, by the system's resolver. That of
-/// jetcd
-/// knows the first address of a name alone, and holds up every call while it asks.
+/// jetcd knows the first address of a name alone, and holds up every call while it asks.
 final class EndpointResolver extends NameResolver {
     private final URI target;
     private final Args args;

@@ -18,8 +18,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /// Goes on without a login where etcd asks for none, as etcd's own client does: jetcd would fail each call.
 ///
 /// A login that is turned away for that reason ends well, with an empty token. etcd refuses that, jetcd tries once
-/// more,
-/// and from then on calls carry no token, until etcd asks for one.
+/// more, and from then on calls carry no token, until etcd asks for one.
 final class UnaskedLogin implements ClientInterceptor {
     private static final Logger LOG = System.getLogger(UnaskedLogin.class.getName());
     private static final String LOGIN = "Auth/Authenticate";

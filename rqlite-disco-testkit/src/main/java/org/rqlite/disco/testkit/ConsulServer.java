@@ -43,8 +43,7 @@ public record ConsulServer(RealServer server, String token) implements RawStore,
     /// Starts one that takes everybody and has further settings.
     ///
     /// @param settings of Consul's configuration file, such as `"session_ttl_min": "30s"`; `FOLDER` stands for
-    /// its own
-    /// folder
+    ///     its own folder
     /// @return the server
     public static ConsulServer startWith(String settings) {
         return new ConsulServer(RealServers.ofThisMachine().start(Kind.BINARY, command(", " + settings)), "");

@@ -123,8 +123,7 @@ public record EtcdServer(RealServer server, boolean tls) implements RawStore, Au
     }
 
     /// Lets nobody in but two users: `root`, and `user`, who may do anything to keys that begin with `/mine/`. Both
-    /// have
-    /// the password `secret`. From then on [#ask] has no rights.
+    /// have the password `secret`. From then on [#ask] has no rights.
     public void guard() {
         for (var name : List.of("root", "user")) {
             ask("auth/user/add", "{\"name\":\"" + name + "\",\"password\":\"secret\"}");

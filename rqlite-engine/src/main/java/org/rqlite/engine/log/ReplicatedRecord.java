@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 ///
 /// @param clusterId fixed at founding (S2)
 /// @param foreignKeysAtFounding the flag `-fk` with which the cluster was founded; a node with another is
-/// refused
+///     refused
 /// @param featureLevel lowest level that all members know (S5)
 /// @param connection settings of the writer's connection
 /// @param lastTimeMillis time of the last request applied (S9)

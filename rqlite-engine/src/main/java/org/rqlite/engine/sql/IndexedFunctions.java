@@ -45,8 +45,7 @@ final class IndexedFunctions {
     }
 
     /// Names of the functions of time found, in lower case; also of those in common tables of a view, which stand
-    /// behind
-    /// `AS (` as well. At feature level 1 entries are judged by this set.
+    /// behind `AS (` as well. At feature level 1 entries are judged by this set.
     Set<String> functions() {
         return functions;
     }

@@ -55,8 +55,8 @@ final class Counters {
 
     /// Takes what a statement left.
     ///
-    /// @param ran false if it could not be compiled, whenever SQLite noticed; one that failed later has
-    /// changed no rows, or with `OR FAIL` some
+    /// @param ran false if it could not be compiled, whenever SQLite noticed; one that failed later has changed
+    ///     no rows, or with `OR FAIL` some
     /// @param insertsOfTheirOwn whether others than the client's may have been heard of: then SQLite is asked
     void after(SqlStatement statement, boolean ran, boolean insertsOfTheirOwn) {
         if (ran && statement.verb().changesRows()) rowsAffected = connection.changes();

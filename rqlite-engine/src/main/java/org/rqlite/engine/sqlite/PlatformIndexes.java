@@ -9,8 +9,7 @@ import org.rqlite.engine.sql.SqlScript;
 import org.rqlite.engine.sql.SqlStatement.Feature;
 
 /// Indexes over `exp()`, `ln()` and the like, whose entries fit only the SQLite that has made them: its C library may
-/// give
-/// other last digits than another's. New ones are refused; those that came with an earlier file go on (S7).
+/// give other last digits than another's. New ones are refused; those that came with an earlier file go on (S7).
 public final class PlatformIndexes {
     private static final String SCHEMA =
             "SELECT name, sql FROM sqlite_schema WHERE type = 'index' AND sql IS NOT NULL ORDER BY name";

@@ -86,8 +86,8 @@ public final class SqliteEngine implements AutoCloseable {
 
     /// Opens a database.
     ///
-    /// @param config where it is and how it is read; if the main file is missing it is made, otherwise it
-    /// holds all that is to be known, and no file with the suffix `-wal` or `-shm` lies beside it
+    /// @param config where it is and how it is read; if the main file is missing it is made, otherwise it holds
+    ///     all that is to be known, and no file with the suffix `-wal` or `-shm` lies beside it
     /// @param state settings of the connection as they were when the main file was written (S4)
     /// @return the engine, ready
     /// @throws BrokenDatabaseException if the file cannot be used

@@ -11,8 +11,7 @@ interface SqliteStatement extends AutoCloseable {
 
     /// Binds all values and takes the first step.
     ///
-    /// @param values `Long`, `Double`, `String`, `byte[]` or null, at least as many as the statement
-    /// takes
+    /// @param values `Long`, `Double`, `String`, `byte[]` or null, at least as many as the statement takes
     /// @return whether there is a row
     boolean execute(@org.jspecify.annotations.Nullable Object[] values);
 

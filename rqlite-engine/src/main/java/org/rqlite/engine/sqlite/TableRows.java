@@ -13,7 +13,7 @@ import org.rqlite.api.Value;
 ///
 /// @param name of the table
 /// @param keys what a row is told apart by; none if nothing of it can be named, then there is no going on
-/// within it
+///     within it
 /// @param columns that are stored
 record TableRows(String name, List<Key> keys, List<String> columns) {
     private static final String SCHEMA = "sqlite_schema";

@@ -14,8 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A node that restarts chooses the same plans as one that runs on: where a plan decides which rows are meant, both
-/// change
-/// the same ones (I2).
+/// change the same ones (I2).
 class RestartedPlansTest {
     private static final String ROWS =
             "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < %d) INSERT INTO %s SELECT %s FROM n";

@@ -26,8 +26,7 @@ import java.util.stream.Stream;
 ///
 /// Helidon serves a connection on one virtual thread from start to end, so that thread is the key of its connection;
 /// until the first request line, when that thread is seen first, the client's address is. With HTTP/2 each exchange has
-/// a
-/// virtual thread besides.
+/// a virtual thread besides.
 public final class Guard implements Http1ConnectionListener, AutoCloseable {
     private static final System.Logger LOGGER = System.getLogger(Guard.class.getName());
     private static final Duration PERIOD = Duration.ofMillis(100);

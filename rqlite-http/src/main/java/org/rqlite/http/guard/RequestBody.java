@@ -35,8 +35,8 @@ public final class RequestBody {
     /// @param memory charged for it
     /// @param sizeMax most bytes
     /// @return exactly the body, empty if there is none
-    /// @throws RequestFault if it is too large (413), malformed (400) or memory is short (503);
-    /// unread bytes are left
+    /// @throws RequestFault if it is too large (413), malformed (400) or memory is short (503); unread bytes
+    ///     are left
     public static byte[] read(Client client, boolean expectsContinue, MemoryBudget.Share memory, long sizeMax) {
         return rest(new byte[0], BodyStream.open(client, expectsContinue, sizeMax), memory, sizeMax);
     }

@@ -19,8 +19,7 @@ sealed interface Watched permits ClientConnection, SharedConnection {
     /// How much this connection could be spared, if there are too many.
     ///
     /// @return empty if it is in use; else the time for which its client has let the node wait, less a second,
-    /// and less
-    /// another for each 64 KB that it sent. Those of idle ones come before all others.
+    ///     and less another for each 64 KB that it sent. Those of idle ones come before all others.
     OptionalLong idleness(long nowNanos);
 
     /// Ends the connection at once, from any thread; a half-written answer stays half.

@@ -22,7 +22,7 @@ public final class ByteWriter {
     /// @param piece bytes of a piece that is handed over
     /// @param held most bytes held before the first piece is handed over; at least `piece`
     /// @param memory asked for that many bytes before more than a piece is held; if it says no, a piece is
-    /// handed over
+    ///     handed over
     public record Sizes(int piece, int held, LongPredicate memory) {
         /// Checks the order of the two.
         public Sizes {

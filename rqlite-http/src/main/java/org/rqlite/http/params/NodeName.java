@@ -30,7 +30,7 @@ public final class NodeName {
     ///
     /// @param body in any [TextEncoding]
     /// @return the id, of any length up to 16 KB; empty if the body is `null`, an empty object, or has a `null`
-    /// for an id
+    ///     for an id
     /// @throws RequestFault if it is anything else, also if it says more than an id
     public static Optional<String> parse(byte[] body) {
         var text = TextEncoding.toUtf8(body);

@@ -7,7 +7,7 @@ import java.time.Duration;
 ///
 /// @param capacity requests that wait; at least 1
 /// @param bytesMax memory of those that wait or are being written, by estimate; one larger request is let in
-/// alone
+///     alone
 /// @param batchSize requests that make a batch whole; at least 1
 /// @param linger longest wait of a batch for more, from its first request on; zero: until it is whole
 /// @param transaction whether each batch is one transaction

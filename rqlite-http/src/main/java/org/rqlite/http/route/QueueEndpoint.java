@@ -56,8 +56,7 @@ final class QueueEndpoint {
     }
 
     /// The leader takes the word of a voter, which might lead as well. So its clients share batches, and a password
-    /// that
-    /// changes meanwhile loses no write. Other nodes show the credentials of each client.
+    /// that changes meanwhile loses no write. Other nodes show the credentials of each client.
     private Caller caller(Exchange exchange) {
         return authorizer.isEnabled() && votes() ? Caller.Checked.ON_ARRIVAL : exchange.credentials();
     }

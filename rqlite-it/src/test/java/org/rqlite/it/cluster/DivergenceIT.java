@@ -19,8 +19,7 @@ import org.rqlite.testkit.Tier;
 /// and locales differ, one of which restarts in the middle: all hold the same (I2, S6, S7).
 ///
 /// All clocks are wrong by weeks, so a date of these days in a database was taken from the machine's clock (S7), even
-/// if
-/// all nodes took the same.
+/// if all nodes took the same.
 ///
 /// `-Drqlite.programs=2000` for the long form, `-Drqlite.seed=` to draw the same programs.
 class DivergenceIT {

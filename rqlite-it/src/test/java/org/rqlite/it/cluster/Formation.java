@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 /// @param asHttp whether each node is told of HTTP addresses
 /// @param events in the order of their times
 /// @param powerCut whether all nodes lose power once the cluster has formed, and come back without being told
-/// of it
+///     of it
 record Formation(
         int size, int expect, List<List<Integer>> lists, List<Boolean> asHttp, List<Event> events, boolean powerCut) {
     private static final int EXPECT = 3;
@@ -41,8 +41,7 @@ record Formation(
     /// Draws one.
     ///
     /// @param crowds whether also so many nodes that two clusters could come of them: six processes that start
-    /// at once are
-    ///     too much for a machine with other tests on it
+    ///     at once are too much for a machine with other tests on it
     static Formation random(RandomGenerator random, boolean crowds) {
         var shape = random.nextInt(crowds ? 6 : 5);
         var size = shape < 3 ? 3 : shape == 5 ? 2 * EXPECT : 4 + random.nextInt(2);

@@ -14,8 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.rqlite.it.TestNode;
 
 /// A cluster whose nodes all lose power at one moment is back by their data folders alone, however young it is: who is
-/// a
-/// member, and where, stands in each node's log before it counts.
+/// a member, and where, stands in each node's log before it counts.
 @Tag("full")
 class PowerCutIT {
     private final long seed = Long.getLong("rqlite.seed", System.nanoTime());

@@ -26,7 +26,7 @@ enum Cut {
     private final boolean arrives;
 
     /// @param write what the write holds that is caught; whole groups of base64, as nodes' ids have two
-    /// characters
+    ///     characters
     Cut(String write, boolean arrives) {
         this.write = write;
         this.arrives = arrives;

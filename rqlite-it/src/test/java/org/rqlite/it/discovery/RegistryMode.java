@@ -84,7 +84,7 @@ record RegistryMode(String mode, String config, String root, RawStore store, Rea
     /// Whether the store said that a write's condition did not hold.
     ///
     /// @param answer as it came, a character a byte; with none to a reading, since etcd says as little of an
-    /// absent key
+    ///     absent key
     boolean refused(String answer) {
         if (mode.equals("consul-kv")) return answer.startsWith("HTTP/1.1 409 ");
         // a gRPC message of one field, the header: TxnResponse leaves `succeeded` out if it is false

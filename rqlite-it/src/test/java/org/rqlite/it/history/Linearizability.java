@@ -20,8 +20,7 @@ import java.util.stream.IntStream;
 /// called before the first return that is still to come; if its answer fits the state, go on behind it; never look
 /// twice at the same set of operations with the same state. An operation of unknown fate has no return: it may be taken
 /// at any time after its call, and need not be. Of those only the ones are tried that change something, and of equal
-/// ones
-/// the one called first.
+/// ones the one called first.
 public final class Linearizability<S, A> {
     private final Model<S, A> model;
     private final int seenMax;
@@ -88,8 +87,7 @@ public final class Linearizability<S, A> {
     }
 
     /// What an operation leads to; empty if its answer is wrong, or if it has none and changes nothing: then it need
-    /// not
-    /// be taken.
+    /// not be taken.
     private Optional<S> next(S state, Operation<A> operation) {
         if (operation.fate() == Fate.OK) return model.next(state, operation.action(), true);
         return model.next(state, operation.action(), false).filter(next -> !next.equals(state));

@@ -15,6 +15,6 @@ public interface Model<S, A> {
     ///
     /// @param answered whether the answer within the action was given, and must be right
     /// @return the state afterwards; empty if the answer is wrong in this state, which cannot be if there was
-    /// none
+    ///     none
     Optional<S> next(S state, A action, boolean answered);
 }

@@ -5,8 +5,7 @@ import java.time.Duration;
 import java.util.random.RandomGenerator;
 
 /// The waits between tries of a registry that does not answer: each up to twice the last, with jitter, so that the
-/// nodes
-/// do not all come back in one moment. One thread.
+/// nodes do not all come back in one moment. One thread.
 final class Backoff {
     private static final Duration FIRST = Duration.ofMillis(250);
     private static final Duration LAST = Duration.ofSeconds(4); // a key must be current soon after the store is back

@@ -20,7 +20,7 @@ final class HeldKey {
     ///
     /// @param mayWrite asked after the reading
     /// @return what came of the write; lost, too, if it might not be made; won with the old version if there
-    /// was no need
+    ///     was no need
     CheckAndSet keep(LeaderEntry entry, BooleanSupplier mayWrite) {
         var found = registry.read(key);
         if (found.isPresent()

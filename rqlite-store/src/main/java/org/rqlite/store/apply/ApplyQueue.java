@@ -47,7 +47,7 @@ final class ApplyQueue {
     /// Takes the next entry of the log; its future completes after COMMIT.
     ///
     /// @param last whether no further entry is known to be committed: then it is applied right here if nothing
-    /// waits
+    ///     waits
     void add(CommittedEntry item, boolean last) {
         lock.lock();
         try {

@@ -10,9 +10,8 @@ import org.rqlite.engine.log.TermIndex;
 ///
 /// @param at its place
 /// @param data bytes of an [org.rqlite.engine.log.Entry]; empty for an entry of Raft's own, which only moves
-/// the applied index
-/// @param batch number of the batch of this process's `Proposer` that the entry
-/// carries; 0 for none
+///     the applied index
+/// @param batch number of the batch of this process's `Proposer` that the entry carries; 0 for none
 /// @param done completed in every case, or Raft would wait for ever
 public record CommittedEntry(TermIndex at, ByteBuffer data, long batch, CompletableFuture<@Nullable Void> done) {
     public static CommittedEntry of(TermIndex at, ByteBuffer data, long batch) {

@@ -108,8 +108,7 @@ public final class DatabaseFolder {
     /// S11).
     ///
     /// Before anything opens the database; once, and again after [#installLost]. Whatever step of it a crash
-    /// interrupts, the next call
-    /// gets to the same state.
+    /// interrupts, the next call gets to the same state.
     ///
     /// @param log this node's log, to tell whether it can replace a missing database
     /// @param checkpoint how SQLite finishes a checkpoint
@@ -168,9 +167,8 @@ public final class DatabaseFolder {
     /// @param record bytes of the replicated record at `at` (S4)
     /// @param checkpoint how SQLite moves the WAL into the main file
     /// @return what may be told to Raft
-    /// @throws IOException if the disk refuses: halt, a restart recovers; do not close the writer, which
-    ///     might
-    /// checkpoint
+    /// @throws IOException if the disk refuses: halt, a restart recovers; do not close the writer, which might
+    ///     checkpoint
     public SnapshotOutcome snapshot(TermIndex at, Bytes record, SnapshotCheckpoint checkpoint) throws IOException {
         check.ifPresent(MainFileCheck::abandon);
         if (!hold.beginChange()) return new SnapshotOutcome.Held();
@@ -272,8 +270,7 @@ public final class DatabaseFolder {
     /// @param record bytes of the replicated record at `at` (S4)
     /// @return why it is no database, from its bytes alone (I2): then nothing was decided
     /// @throws IOException if the disk refuses, or gives back other bytes than it was given, which is no
-    /// verdict on the
-    /// file: halt, a restart recovers
+    ///     verdict on the file: halt, a restart recovers
     public Optional<String> adopt(Path file, Entry.Load what, TermIndex at, Bytes record) throws IOException {
         if (Files.size(file) != what.bytes() || PageSum.of(file) != what.sum()) {
             throw new IOException(file + " is not what came through the log");

@@ -9,8 +9,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /// `DATA/db/DIFFERS`: the database was found to differ from those of the majority. Once another one is there, it is
-/// kept
-/// as `DATA/differing.sqlite`, the last one alone, if the disk has room for it.
+/// kept as `DATA/differing.sqlite`, the last one alone, if the disk has room for it.
 final class DifferingDatabase {
     private static final System.Logger LOG = System.getLogger(DifferingDatabase.class.getName());
 

@@ -4,8 +4,7 @@ package org.rqlite.store.disk;
 import java.nio.file.Path;
 
 /// What a disk has left. `FileStore` would tell it too, but only where the table of mounts names the disk, which it
-/// does
-/// not in a changed root.
+/// does not in a changed root.
 public final class FreeSpace {
     private FreeSpace() {}
 

@@ -104,9 +104,8 @@ public record LogFolder(Path folder) {
 
     /// Whether replaying the log from its first entry on gives the database (S11).
     ///
-    /// @param mainPages of the main database file: more than one means that a snapshot was taken
-    /// once, and that a log
-    ///     without segments was purged
+    /// @param mainPages of the main database file: more than one means that a snapshot was taken once, and that
+    ///     a log without segments was purged
     boolean holdsEverything(long mainPages) throws IOException {
         var first = firstIndex();
         return first.isPresent() ? first.getAsLong() == 0 : mainPages <= 1;

@@ -17,9 +17,8 @@ import java.util.regex.Pattern;
 /// Who the node of a data folder is: `DATA/node.json` (S1).
 ///
 /// @param nodeId fixed with the folder; not empty
-/// @param incarnation 128 random bits, made once with the folder: a node that lost its disk comes back
-///     under
-/// another (S1)
+/// @param incarnation 128 random bits, made once with the folder: a node that lost its disk comes back under
+///     another (S1)
 /// @param starts how often the node was started on this folder, this start included; at least 1
 /// @param clusterId the one cluster that the node belongs to for life (S2, I6); empty before it belongs to
 ///     any

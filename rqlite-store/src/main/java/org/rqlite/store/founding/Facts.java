@@ -9,8 +9,7 @@ import java.util.UUID;
 /// @param cluster the cluster that the node belongs to (`node.json`)
 /// @param knowsLeader whether a leader is known
 /// @param otherCluster what is known of a cluster that other nodes belong to, for people; empty if there is
-/// none, and
-///     while this node founds one alone
+///     none, and while this node founds one alone
 public record Facts(Optional<UUID> cluster, boolean knowsLeader, Optional<String> otherCluster) {
     /// Belongs to no cluster and knows of none.
     public static final Facts NONE = new Facts(Optional.empty(), false);

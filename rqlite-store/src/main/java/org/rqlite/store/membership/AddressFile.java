@@ -13,8 +13,7 @@ import org.rqlite.store.disk.ForcedFile;
 /// `DATA/addresses`: where members were heard last, a line each.
 ///
 /// New addresses get into the log only once there is a leader. If the nodes end right after it was elected, each begins
-/// by
-/// greeting these (S3). They are no more than that: who answers there says itself who it is.
+/// by greeting these (S3). They are no more than that: who answers there says itself who it is.
 final class AddressFile {
     private static final System.Logger LOG = System.getLogger(AddressFile.class.getName());
 

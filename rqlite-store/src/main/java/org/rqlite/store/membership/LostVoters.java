@@ -11,8 +11,7 @@ import org.rqlite.store.peer.Greeting;
 import org.rqlite.store.raft.RaftNode;
 
 /// Voters of this node's cluster that came back with an empty disk. Each has lost its vote (S1); once no majority is
-/// left
-/// no leader will ever come, and a person must decide: this says so. Any thread may ask.
+/// left no leader will ever come, and a person must decide: this says so. Any thread may ask.
 final class LostVoters {
     private static final System.Logger LOG = System.getLogger(LostVoters.class.getName());
 

@@ -25,7 +25,7 @@ public interface Forwarded {
 
     /// It is not.
     ///
-    /// @param why a [org.rqlite.api.DatabaseException] is thrown at the other node; anything else leaves
-    /// the request's fate open
+    /// @param why a [org.rqlite.api.DatabaseException] is thrown at the other node; anything else leaves the
+    ///     request's fate open
     void failed(Throwable why);
 }

@@ -128,7 +128,7 @@ final class PeerStream extends ClientCall.Listener<byte[]> {
     /// Sends a frame.
     ///
     /// @param frame fails with `UNREACHABLE`, `TIMEOUT` or `REFUSED` if it was certainly not sent, else with
-    /// `UNKNOWN_FATE`
+    ///     `UNKNOWN_FATE`
     /// @param timeout longest wait for the reply
     void send(Sent frame, Duration timeout) {
         boolean free;

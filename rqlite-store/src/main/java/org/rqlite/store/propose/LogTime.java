@@ -7,8 +7,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 
 /// The time that requests are stamped with: the leader's clock, but held where that clock, or a new leader's, is a
-/// little
-/// behind (S9).
+/// little behind (S9).
 ///
 /// Only for a little: a clock that ran years ahead for a moment would stop time until then. Under the proposer's lock.
 final class LogTime {

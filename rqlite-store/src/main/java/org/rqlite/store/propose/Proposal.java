@@ -9,8 +9,7 @@ import org.rqlite.engine.log.EncodedRequest;
 ///
 /// @param request encoded, stamped when it gets its place
 /// @param outcome completed with the result, after COMMIT here (I4), or with a
-/// [org.rqlite.api.DatabaseException] that
-/// says what is certain
+///     [org.rqlite.api.DatabaseException] that says what is certain
 /// @param deadlineNanos of [System#nanoTime()], when nobody waits for the outcome any more
 public record Proposal(EncodedRequest request, CompletableFuture<Committed> outcome, long deadlineNanos) {
     /// A request that begins to wait now.

@@ -27,8 +27,8 @@ public record RaftConfig(
         Trigger trigger) {
     /// How long the consensus layer waits.
     ///
-    /// @param heartbeat a follower that hears nothing for so long may stand for election; a leader speaks
-    /// at least twice in this time
+    /// @param heartbeat a follower that hears nothing for so long may stand for election; a leader speaks at
+    ///     least twice in this time
     /// @param election the most that chance adds to it, so that not all stand at once
     /// @param apply after which an entry in flight is given up
     /// @param commit how long a follower may not know of a commit

@@ -72,7 +72,7 @@ public final class ReadLevels {
     /// Returns if this node leads and can serve.
     ///
     /// @throws NotReadyException if this node leads but has not caught up: a read right after a restart would
-    /// miss writes
+    ///     miss writes
     /// @throws LeaderNotFoundException if nobody leads
     /// @throws NotLeaderException if another node leads
     public void requireReadyLeader() {

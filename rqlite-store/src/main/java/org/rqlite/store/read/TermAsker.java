@@ -16,6 +16,6 @@ public interface TermAsker {
     /// @param nodeId of the voter
     /// @param timeout by which the answer is complete
     /// @return its term; empty if it cannot be reached, is not in this group, or has another incarnation than
-    /// the replicated record says (S1)
+    ///     the replicated record says (S1)
     CompletableFuture<OptionalLong> termOf(String nodeId, Duration timeout);
 }

@@ -10,7 +10,7 @@ public record DiskRoom(String node, long freeBytes, long reserveBytes) {
     /// Whether the database may not grow.
     ///
     /// @param already whether that was so before: then there must be an eighth more, or each snapshot would end
-    /// and begin it
+    ///     and begin it
     boolean isLow(boolean already) {
         return freeBytes < reserveBytes + (already ? reserveBytes / 8 : 0);
     }

@@ -56,7 +56,7 @@ public final class FollowerCatchUp {
 
     /// @param applied index of the last entry applied here
     /// @param clean index of the last entry in the main file as far as Ratis was told, which it takes for its
-    /// snapshot
+    ///     snapshot
     public FollowerCatchUp(SnapshotFetcher fetcher, LongSupplier applied, LongSupplier clean) {
         this.fetcher = fetcher;
         this.applied = applied;

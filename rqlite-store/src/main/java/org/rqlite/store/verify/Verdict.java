@@ -15,7 +15,7 @@ import org.rqlite.engine.sqlite.ContentPiece;
 ///
 /// @param right what a majority of all voters holds; empty if none does
 /// @param differing nodes that hold something else than that, or than the leader if there is no majority;
-/// sorted
+///     sorted
 /// @param differences where
 record Verdict(Optional<ContentPiece> right, List<String> differing, List<Difference> differences) {
     private static final int DIFFERENCES_MAX = 100;

@@ -8,10 +8,8 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Real SQLite through JDBC, in the settings of the real writer, with entries whose effect is known: the
-/// effect of
-/// entry `i`
-/// depends on all before it, so one that is missing or applied twice shows.
+/// Real SQLite through JDBC, in the settings of the real writer, with entries whose effect is known: the effect of
+/// entry `i` depends on all before it, so one that is missing or applied twice shows.
 final class ToyDatabase implements AutoCloseable {
     private final Connection connection;
 

@@ -25,7 +25,7 @@ final class NodeSteps {
 
     /// @param node its state afterwards
     /// @param crashed its state if it crashed once the record was on the disk; equal to `node` if nothing is
-    /// lost
+    ///     lost
     /// @param messages sent, by founding
     /// @param wrong what must never happen
     /// @param yes for `WOULD_ACCEPT`
