@@ -7,8 +7,8 @@ package org.rqlite.server.flags;
 /// @param type what it takes
 /// @param initial the value when it is not given, as one would write it
 /// @param help one sentence, no full stop
-/// @param standing what this program does with it
-record Flag(String name, FlagType type, String initial, String help, Standing standing) {
+/// @param support how far this program supports it
+record Flag(String name, FlagType type, String initial, String help, Support support) {
     /// The value when it is not given.
     FlagValue initialValue() {
         try {
@@ -19,6 +19,6 @@ record Flag(String name, FlagType type, String initial, String help, Standing st
     }
 
     static Flag built(String name, FlagType type, String initial, String help) {
-        return new Flag(name, type, initial, help, new Standing.Built());
+        return new Flag(name, type, initial, help, new Support.Built());
     }
 }

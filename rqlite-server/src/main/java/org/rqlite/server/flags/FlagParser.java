@@ -66,7 +66,7 @@ public final class FlagParser {
 
     private void store(Flag flag, String text) throws MisuseException {
         try {
-            var target = flag.standing() instanceof Standing.Renamed(var name) ? name : flag.name();
+            var target = flag.support() instanceof Support.Renamed(var name) ? name : flag.name();
             values.put(target, flag.type().read(text));
             given.add(flag.name());
         } catch (FlagSyntaxException e) {

@@ -242,7 +242,7 @@ final class FlagTable {
                             DURATION,
                             "24h",
                             "Least time between two PRAGMA optimize; 0h: none",
-                            new Standing.NotBuilt("automatic optimize", Set.of(new FlagValue.Span(Duration.ZERO)))),
+                            new Support.NotBuilt("automatic optimize", Set.of(new FlagValue.Span(Duration.ZERO)))),
                     later(
                             "extensions-path",
                             STRING,
@@ -347,7 +347,7 @@ final class FlagTable {
                             DURATION,
                             "1s",
                             "Older name of -raft-heartbeat-timeout",
-                            new Standing.Renamed("raft-heartbeat-timeout")),
+                            new Support.Renamed("raft-heartbeat-timeout")),
                     nothing(
                             "raft-no-freelist-sync",
                             BOOL,
@@ -426,11 +426,11 @@ final class FlagTable {
     }
 
     private static Flag later(String name, FlagType type, String initial, String help, String part) {
-        return new Flag(name, type, initial, help, new Standing.NotBuilt(part, Set.of()));
+        return new Flag(name, type, initial, help, new Support.NotBuilt(part, Set.of()));
     }
 
     private static Flag nothing(String name, FlagType type, String initial, String help, String reason) {
-        return new Flag(name, type, initial, help, new Standing.NoMeaning(reason));
+        return new Flag(name, type, initial, help, new Support.NoMeaning(reason));
     }
 
     private static String jfr() {

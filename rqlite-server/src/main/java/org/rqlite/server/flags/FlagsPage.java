@@ -45,12 +45,12 @@ final class FlagsPage {
     }
 
     private static String state(Flag flag) {
-        return switch (flag.standing()) {
-            case Standing.Built _ -> "works";
-            case Standing.Renamed(var name) -> "works, sets `-" + name + "`";
-            case Standing.NotBuilt(var part, var harmless) ->
+        return switch (flag.support()) {
+            case Support.Built _ -> "works";
+            case Support.Renamed(var name) -> "works, sets `-" + name + "`";
+            case Support.NotBuilt(var part, var harmless) ->
                 "not built yet: " + part + (harmless.isEmpty() ? "" : "; fine with " + harmless(harmless));
-            case Standing.NoMeaning(var reason) -> "no effect: " + reason.replace("|", "\\|");
+            case Support.NoMeaning(var reason) -> "no effect: " + reason.replace("|", "\\|");
         };
     }
 

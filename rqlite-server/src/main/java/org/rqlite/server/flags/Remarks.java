@@ -72,20 +72,20 @@ public final class Remarks {
     }
 
     private static Stream<String> missing(Flag flag, CommandLine line) {
-        return switch (flag.standing()) {
-            case Standing.NotBuilt(var part, var harmless) -> {
+        return switch (flag.support()) {
+            case Support.NotBuilt(var part, var harmless) -> {
                 var value = line.value(flag.name());
                 var asksNothing = value.equals(flag.initialValue()) || harmless.contains(value);
                 yield asksNothing ? Stream.empty() : Stream.of("-" + flag.name() + " (" + part + ")");
             }
-            case Standing.Built _, Standing.Renamed _, Standing.NoMeaning _ -> Stream.empty();
+            case Support.Built _, Support.Renamed _, Support.NoMeaning _ -> Stream.empty();
         };
     }
 
     private static Stream<String> idle(Flag flag) {
-        return switch (flag.standing()) {
-            case Standing.NoMeaning(var reason) -> Stream.of("-" + flag.name() + " has no effect: " + reason);
-            case Standing.Built _, Standing.Renamed _, Standing.NotBuilt _ -> Stream.empty();
+        return switch (flag.support()) {
+            case Support.NoMeaning(var reason) -> Stream.of("-" + flag.name() + " has no effect: " + reason);
+            case Support.Built _, Support.Renamed _, Support.NotBuilt _ -> Stream.empty();
         };
     }
 }

@@ -48,14 +48,14 @@ public final class Usage {
                         placeholder.isEmpty() ? "" : " " + placeholder,
                         flag.help(),
                         flag.initialValue().defaultNote(),
-                        standing(flag));
+                        supportNote(flag));
     }
 
-    private static String standing(Flag flag) {
-        return switch (flag.standing()) {
-            case Standing.Built _, Standing.Renamed _ -> "";
-            case Standing.NotBuilt _ -> " [not built yet]";
-            case Standing.NoMeaning _ -> " [no effect]";
+    private static String supportNote(Flag flag) {
+        return switch (flag.support()) {
+            case Support.Built _, Support.Renamed _ -> "";
+            case Support.NotBuilt _ -> " [not built yet]";
+            case Support.NoMeaning _ -> " [no effect]";
         };
     }
 }

@@ -54,7 +54,7 @@ class FlagParserPropertyTest {
             var value = value(flag, random);
             write(flag, value.text(), random, words);
             given.add(flag.name());
-            values.put(flag.standing() instanceof Standing.Renamed(var name) ? name : flag.name(), value);
+            values.put(flag.support() instanceof Support.Renamed(var name) ? name : flag.name(), value);
         }
         var rest = random.nextBoolean() ? List.of("data", "-fk") : List.<String>of();
         words.addAll(rest);

@@ -49,7 +49,7 @@ class FlagTableTest {
     @Test
     void aRenamedFlagHasTheTypeAndDefaultOfTheNewOne() {
         assertThat(FlagTable.sorted()).allSatisfy(flag -> {
-            if (flag.standing() instanceof Standing.Renamed(var name)) {
+            if (flag.support() instanceof Support.Renamed(var name)) {
                 var target = FlagTable.find(name).orElseThrow();
                 assertThat(flag.initialValue()).isEqualTo(target.initialValue());
             }

@@ -36,7 +36,7 @@ class RemarksTest {
     @Test
     void everyFlagThatIsNotBuiltStopsTheStart() {
         var flags = FlagTable.sorted().stream()
-                .filter(flag -> flag.standing() instanceof Standing.NotBuilt)
+                .filter(flag -> flag.support() instanceof Support.NotBuilt)
                 .toList();
 
         assertThat(flags).isNotEmpty().allSatisfy(flag -> {
