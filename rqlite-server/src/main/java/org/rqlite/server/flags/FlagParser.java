@@ -20,10 +20,10 @@ public final class FlagParser {
         this.words = new ArrayDeque<>(words);
     }
 
-    /// Reads flags up to the first word that is none.
+    /// Reads flags up to the first argument that is not a flag.
     ///
     /// @param words as given to the process
-    /// @return what they say, or what is wrong with them
+    /// @return the parsed command line, a request for help, or an error message
     public static ParseOutcome parse(List<String> words) {
         try {
             var parser = new FlagParser(words);

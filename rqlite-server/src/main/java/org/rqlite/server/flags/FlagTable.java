@@ -17,10 +17,9 @@ import java.util.stream.Collectors;
 
 /// All flags of rqlite v10 and those of v7 that v10 dropped, and what this program does with each (A20).
 ///
-/// The one source of the parser, the usage text, and `docs/reference/flags.md`.
+/// The table is the single source for the parser, the usage text, and `docs/reference/flags.md`.
 final class FlagTable {
-    private static final String ADVERTISED = "told to other nodes and to clients; empty: the bind address";
-    private static final String RECORDING = ", a recording of the JDK Flight Recorder, written when the node ends";
+    private static final String RECORDING = ", written as a JDK Flight Recorder file when the node exits";
 
     private static final FlagGroup GENERAL = new FlagGroup(
             "General",
@@ -30,7 +29,7 @@ final class FlagTable {
                             "node-id",
                             STRING,
                             "",
-                            "Name of this node, unique in the cluster, never changed; empty: the advertised Raft address")));
+                            "Unique ID of this node in the cluster, which must never change; defaults to the advertised Raft address")));
 
     private static final FlagGroup HTTP = new FlagGroup(
             "HTTP API",
@@ -39,28 +38,35 @@ final class FlagTable {
                             "http-addr",
                             STRING,
                             "localhost:4001",
-                            "Address on which the HTTP API listens, host:port; an unspecified host such as 0.0.0.0 needs -http-adv-addr too"),
-                    Flag.built("http-adv-addr", STRING, "", "Address of the HTTP API " + ADVERTISED),
+                            "Address (host:port) on which the HTTP API listens; a wildcard host such as 0.0.0.0 also requires -http-adv-addr"),
+                    Flag.built(
+                            "http-adv-addr",
+                            STRING,
+                            "",
+                            "HTTP API address advertised to other nodes and to clients; defaults to -http-addr"),
                     Flag.built(
                             "http-allow-origin",
                             STRING,
                             "",
-                            "Value of the Access-Control-Allow-Origin header of each response"),
-                    Flag.built("auth", STRING, "", "Path of the credentials file, which is read anew when it changes"),
+                            "Value of the Access-Control-Allow-Origin header in every response"),
+                    Flag.built("auth", STRING, "", "Path of the credentials file, which is reloaded when it changes"),
                     Flag.built(
-                            "http-cert", STRING, "", "Path of the PEM certificate; with -http-key switches HTTPS on"),
-                    Flag.built("http-key", STRING, "", "Path of the PEM private key"),
+                            "http-cert",
+                            STRING,
+                            "",
+                            "Path of the PEM certificate for the HTTP API; together with -http-key, enables HTTPS"),
+                    Flag.built("http-key", STRING, "", "Path of the PEM private key for -http-cert"),
                     Flag.built(
                             "http-ca-cert",
                             STRING,
                             "",
-                            "Path of the PEM certificates that sign those of clients, and of https:// targets of -join"),
-                    Flag.built("http-verify-client", BOOL, "false", "Ask every client for a certificate"),
+                            "Path of the PEM CA certificates used to verify HTTPS clients and the https:// targets of -join"),
+                    Flag.built("http-verify-client", BOOL, "false", "Require a certificate from every HTTPS client"),
                     Flag.built(
                             "http-verify-common-name",
                             STRING,
                             "",
-                            "Common name that a client's certificate must have")));
+                            "Common name required in the certificate of an HTTPS client")));
 
     private static final FlagGroup NODE_TLS = new FlagGroup(
             "TLS between nodes",
@@ -69,26 +75,30 @@ final class FlagTable {
                             "node-cert",
                             STRING,
                             "",
-                            "Path of the PEM certificate; with -node-key switches TLS between nodes on"),
-                    Flag.built("node-key", STRING, "", "Path of the PEM private key"),
+                            "Path of the PEM certificate for node-to-node connections; together with -node-key, enables TLS between nodes"),
+                    Flag.built("node-key", STRING, "", "Path of the PEM private key for -node-cert"),
                     Flag.built(
-                            "node-ca-cert", STRING, "", "Path of the PEM certificates that sign those of other nodes"),
+                            "node-ca-cert", STRING, "", "Path of the PEM CA certificates used to verify other nodes"),
                     Flag.built(
                             "node-no-verify",
                             BOOL,
                             "false",
-                            "Do not check the certificates of the nodes that this one dials"),
-                    Flag.built("node-verify-client", BOOL, "false", "Ask every node that connects for a certificate"),
+                            "Do not verify the certificates of the nodes that this node connects to"),
+                    Flag.built(
+                            "node-verify-client",
+                            BOOL,
+                            "false",
+                            "Require a certificate from every node that connects to this node"),
                     Flag.built(
                             "node-verify-server-name",
                             STRING,
                             "",
-                            "Host name that every node's certificate must carry"),
+                            "Host name required in the certificate of every node that this node connects to"),
                     Flag.built(
                             "node-verify-common-name",
                             STRING,
                             "",
-                            "Common name that the certificate of a node that connects must have")));
+                            "Common name required in the certificate of every node that connects to this node")));
 
     private static final FlagGroup CLUSTER = new FlagGroup(
             "Cluster and discovery",
@@ -97,87 +107,96 @@ final class FlagTable {
                             "raft-addr",
                             STRING,
                             "localhost:4002",
-                            "Address on which this node listens for other nodes, host:port"),
+                            "Address (host:port) on which this node listens for other nodes"),
                     Flag.built(
                             "raft-adv-addr",
                             STRING,
                             "",
-                            "Node-to-node address told to other nodes; empty: the bind address"),
+                            "Node-to-node address advertised to other nodes; defaults to -raft-addr"),
                     Flag.built(
                             "join",
                             STRING,
                             "",
-                            "Comma-separated nodes to join, or to found a cluster with: host:port, or the URL of an HTTP API; this node may be among them if -bootstrap-expect is set"),
+                            "Comma-separated list of nodes to join or to form a new cluster with, each as host:port or as the URL of its HTTP API; with -bootstrap-expect, the list may include this node"),
                     Flag.built(
                             "join-attempts",
                             INT,
                             "5",
-                            "Rounds of attempts to join; without effect together with -bootstrap-expect"),
-                    Flag.built("join-interval", DURATION, "3s", "Pause between two rounds"),
+                            "Number of times to try the nodes of the -join list; ignored with -bootstrap-expect"),
+                    Flag.built("join-interval", DURATION, "3s", "Time to wait between attempts to join"),
                     Flag.built(
                             "join-as",
                             STRING,
                             "",
-                            "User as which to join and to leave; the password is that of -join-password-file, RQLITE_JOIN_PASSWORD or -auth"),
+                            "User name with which this node joins and leaves the cluster; the password is taken from -join-password-file, RQLITE_JOIN_PASSWORD or the -auth file, in that order"),
                     Flag.built(
                             "bootstrap-expect",
                             INT,
                             "0",
-                            "Number of nodes of the -join list that found the cluster together, the same on each; 0: this node joins, or starts alone"),
+                            "Number of nodes that form a new cluster together, which must be the same on each of them; with 0, this node joins an existing cluster or starts alone"),
                     Flag.built(
                             "bootstrap-expect-timeout",
                             DURATION,
                             "120s",
-                            "Longest time that joining or founding may take; then the node ends with exit code 1"),
+                            "Maximum time to join or form a cluster, after which the node exits with code 1"),
                     Flag.built(
                             "disco-mode",
                             STRING,
                             "",
-                            "How nodes find each other: consul-kv, etcd-kv, dns, dns-srv, or the mode of a plugin"),
+                            "Method by which nodes discover each other: consul-kv, etcd-kv, dns, dns-srv, or a mode provided by a plugin"),
                     Flag.built(
-                            "disco-key", STRING, "rqlite", "Name under which the nodes of one cluster find each other"),
+                            "disco-key",
+                            STRING,
+                            "rqlite",
+                            "Key prefix under which the nodes of one cluster register in the discovery service"),
                     Flag.built(
                             "disco-config",
                             STRING,
                             "",
-                            "Settings of the discovery mode: JSON, or the path of a file or pipe that holds it"),
+                            "Settings of the discovery mode, as JSON text or as the path of a file or pipe that contains it"),
                     Flag.built(
-                            "raft-non-voter", BOOL, "false", "Follow the cluster without a vote; only when it joins"),
+                            "raft-non-voter",
+                            BOOL,
+                            "false",
+                            "Join the cluster as a read replica, which receives all data but does not vote; applies only when the node joins"),
                     later(
                             "raft-remove-shutdown",
                             BOOL,
                             "false",
-                            "Stop once this node is removed from the cluster",
+                            "Shut down when this node is removed from the cluster",
                             "removing nodes"),
                     Flag.built(
-                            "raft-cluster-remove-shutdown", BOOL, "false", "Leave the cluster when stopped in order"),
+                            "raft-cluster-remove-shutdown",
+                            BOOL,
+                            "false",
+                            "Remove this node from the cluster during a clean shutdown"),
                     Flag.built(
                             "raft-shutdown-stepdown",
                             BOOL,
                             "true",
-                            "Hand leadership over before stopping; the only voter has nobody to hand it to"),
+                            "Transfer leadership before shutting down, unless this node is the only voter"),
                     later(
                             "raft-reap-node-timeout",
                             DURATION,
                             "0h",
-                            "Time after which the leader removes a voter that cannot be reached; 0h: never",
+                            "Time after which the leader removes an unreachable voter; 0h disables the removal",
                             "removing nodes"),
                     later(
                             "raft-reap-read-only-node-timeout",
                             DURATION,
                             "0h",
-                            "Time after which the leader removes a read replica that cannot be reached; 0h: never",
+                            "Time after which the leader removes an unreachable read replica; 0h disables the removal",
                             "removing nodes"),
                     Flag.built(
                             "cluster-connect-timeout",
                             DURATION,
                             "30s",
-                            "Longest time to wait for another node to accept a connection; a node that does not answer within 2s counts as down while joining"),
+                            "Maximum time to wait for another node to accept a connection; during a join, a node that does not respond within 2s is considered down"),
                     later(
                             "compress-snap-transport",
                             BOOL,
                             "false",
-                            "Compress snapshots sent between nodes; the same on all nodes",
+                            "Compress snapshots sent between nodes; must be the same on all nodes",
                             "compression of snapshots")));
 
     private static final FlagGroup RAFT = new FlagGroup(
@@ -187,67 +206,79 @@ final class FlagTable {
                             "raft-log-level",
                             STRING,
                             "WARN",
-                            "Least level of Raft's messages: ERROR, WARN, INFO or DEBUG; from INFO down the store tells of routine work too"),
-                    Flag.built("raft-snap", UINT, "8192", "Entries since the last snapshot that call for one"),
+                            "Minimum level of Raft log messages: ERROR, WARN, INFO or DEBUG; INFO and DEBUG also log the routine work of the store"),
+                    Flag.built(
+                            "raft-snap",
+                            UINT,
+                            "8192",
+                            "Number of log entries since the last snapshot that triggers a new snapshot"),
                     Flag.built(
                             "raft-snap-wal-size",
                             UINT,
                             "4194304",
-                            "Bytes in SQLite's write-ahead log that call for a snapshot; 0: their number does not"),
-                    Flag.built("raft-snap-int", DURATION, "10s", "How often to look whether a snapshot is called for"),
+                            "Size in bytes of SQLite's write-ahead log that triggers a snapshot; 0 disables this trigger"),
+                    Flag.built(
+                            "raft-snap-int",
+                            DURATION,
+                            "10s",
+                            "Interval between checks of whether a snapshot is needed"),
                     nothing(
                             "raft-leader-lease-timeout",
                             DURATION,
                             "0s",
-                            "Time after which a leader without a majority steps down",
+                            "Time after which a leader that cannot reach a majority steps down",
                             "a leader without a majority steps down after -raft-heartbeat-timeout and -raft-election-timeout, and no read relies on a lease"),
                     Flag.built(
                             "raft-heartbeat-timeout",
                             DURATION,
                             "1s",
-                            "Silence of the leader after which a follower stands for election"),
+                            "Time without contact from the leader after which a follower starts an election"),
                     Flag.built(
                             "raft-election-timeout",
                             DURATION,
                             "1s",
-                            "The most that chance adds to that silence, and to the time after which a candidate tries again"),
+                            "Maximum random delay added to -raft-heartbeat-timeout, and to the time after which a candidate retries an election"),
                     Flag.built(
                             "raft-commit-timeout",
                             DURATION,
                             "50ms",
-                            "Idle time after which a leader tells its followers what is committed"),
+                            "Idle time after which the leader sends its commit index to the followers"),
                     Flag.built(
                             "raft-apply-timeout",
                             DURATION,
                             "10s",
-                            "Longest time for an entry of the log to be committed and applied; then the fate of its writes is unknown")));
+                            "Maximum time to wait for a log entry to be committed and applied; after that, the outcome of its writes is reported as unknown")));
 
     private static final FlagGroup DATABASE = new FlagGroup(
             "Database",
             List.of(
-                    Flag.built("fk", BOOL, "false", "Enforce foreign keys; fixed when the cluster is founded"),
+                    Flag.built(
+                            "fk",
+                            BOOL,
+                            "false",
+                            "Enforce foreign key constraints; the setting is fixed when the cluster is created"),
                     Flag.built(
                             "db-max-ro-conns",
                             INT,
                             "256",
-                            "Most connections for reads; never more than two a processor, or four; 0: no bound but that"),
+                            "Maximum number of read connections; the node never opens more than two per processor or four in total, whichever is greater, and 0 leaves only that limit"),
                     later(
                             "auto-vacuum-int",
                             DURATION,
                             "0s",
-                            "Least time between two VACUUMs; 0s: none",
+                            "Minimum interval between automatic runs of VACUUM; 0s disables them",
                             "automatic VACUUM"),
                     new Flag(
                             "auto-optimize-int",
                             DURATION,
                             "24h",
-                            "Least time between two PRAGMA optimize; 0h: none",
+                            "Minimum interval between automatic runs of PRAGMA optimize; 0h disables them",
                             new Support.NotBuilt("automatic optimize", Set.of(new FlagValue.Span(Duration.ZERO)))),
                     later(
                             "extensions-path",
                             STRING,
                             "",
-                            "Comma-separated paths of SQLite extensions, folders or archives of them",
+                            "Comma-separated paths of SQLite extensions, or of directories or archives that contain them",
                             "SQLite extensions")));
 
     private static final FlagGroup QUEUE = new FlagGroup(
@@ -257,82 +288,102 @@ final class FlagTable {
                             "write-queue-capacity",
                             INT,
                             "1024",
-                            "Requests that wait in the queue at most; when it is full, a client waits for room as long as its timeout"),
+                            "Maximum number of requests in the write queue; when the queue is full, a client waits for space until its timeout expires"),
                     Flag.built(
                             "write-queue-batch-size",
                             INT,
                             "128",
-                            "Requests that make a batch whole; without -write-queue-tx one that gathers while another is written may have four times as many"),
+                            "Number of queued requests in a full batch; without -write-queue-tx, a batch that accumulates while another is being written can be up to four times as large"),
                     Flag.built(
                             "write-queue-timeout",
                             DURATION,
                             "50ms",
-                            "Longest time that the first request of a batch waits for more; 0: until the batch is whole"),
+                            "Maximum time that the first request of a batch waits for further requests; with 0, it waits until the batch is full"),
                     Flag.built(
                             "write-queue-tx",
                             BOOL,
                             "false",
-                            "Make each batch one transaction: a statement that fails undoes all of its batch")));
+                            "Run each batch of queued writes as one transaction, so that a failed statement rolls back the whole batch")));
 
-    private static final FlagGroup AROUND = new FlagGroup(
+    private static final FlagGroup BACKUP_AND_MONITORING = new FlagGroup(
             "Backup, restore, change data capture, metrics, profiles",
             List.of(
                     Flag.built(
                             "auto-backup",
                             STRING,
                             "",
-                            "JSON file that says where the leader uploads backups (S3, GCS, a directory) and how often"),
+                            "Path of a JSON file that specifies where (S3, GCS or a directory) and how often the leader uploads backups"),
                     Flag.built(
                             "auto-restore",
                             STRING,
                             "",
-                            "JSON file that says which backup a new cluster begins with; never replaces data"),
+                            "Path of a JSON file that specifies the backup to restore into a new cluster; existing data is never replaced"),
                     later(
                             "cdc-config",
                             STRING,
                             "",
-                            "Change data capture: stdout, a URL, or the path of its settings",
+                            "Destination of change data capture: stdout, a URL, or the path of a settings file",
                             "change data capture"),
                     later(
                             "otlp-endpoint",
                             STRING,
                             "",
-                            "Address of an OpenTelemetry collector, host:port",
+                            "Address (host:port) of an OpenTelemetry collector",
                             "OpenTelemetry"),
-                    later("otlp-interval", DURATION, "30s", "Time between two pushes of metrics", "OpenTelemetry"),
-                    later("otlp-insecure", BOOL, "false", "Push without TLS", "OpenTelemetry"),
-                    later("otlp-no-verify", BOOL, "false", "Do not check the collector's certificate", "OpenTelemetry"),
+                    later(
+                            "otlp-interval",
+                            DURATION,
+                            "30s",
+                            "Interval between exports of metrics to the collector",
+                            "OpenTelemetry"),
+                    later("otlp-insecure", BOOL, "false", "Connect to the collector without TLS", "OpenTelemetry"),
+                    later(
+                            "otlp-no-verify",
+                            BOOL,
+                            "false",
+                            "Do not verify the certificate of the collector",
+                            "OpenTelemetry"),
                     later(
                             "otlp-ca-cert",
                             STRING,
                             "",
-                            "Path of the PEM certificates that sign the collector's",
+                            "Path of the PEM CA certificates used to verify the collector",
                             "OpenTelemetry"),
                     later(
                             "otlp-cert",
                             STRING,
                             "",
-                            "Path of the PEM certificate shown to the collector",
+                            "Path of the PEM client certificate presented to the collector",
                             "OpenTelemetry"),
-                    later("otlp-key", STRING, "", "Path of its PEM private key", "OpenTelemetry"),
+                    later("otlp-key", STRING, "", "Path of the PEM private key for -otlp-cert", "OpenTelemetry"),
                     Flag.built("cpu-profile", STRING, "", "Path of a CPU profile" + RECORDING),
-                    Flag.built("mem-profile", STRING, "", "Path of a profile of memory" + RECORDING),
-                    Flag.built(
-                            "trace-profile", STRING, "", "Path of a trace of all that the JVM can tell" + RECORDING)));
+                    Flag.built("mem-profile", STRING, "", "Path of a memory profile" + RECORDING),
+                    Flag.built("trace-profile", STRING, "", "Path of a trace of JVM events" + RECORDING)));
 
-    private static final FlagGroup SEVEN = new FlagGroup(
-            "Of rqlite 7 only",
+    private static final FlagGroup RQLITE_7 = new FlagGroup(
+            "Only in rqlite 7",
             List.of(
-                    nothing("tls1011", BOOL, "false", "Allow TLS 1.0 and 1.1", "TLS below 1.2 is not offered"),
-                    Flag.built("http-no-verify", BOOL, "false", "Do not check the certificate of the node to join"),
-                    nothing("node-encrypt", BOOL, "false", "Encrypt between nodes", "-node-cert and -node-key do"),
+                    nothing(
+                            "tls1011",
+                            BOOL,
+                            "false",
+                            "Allow TLS 1.0 and 1.1",
+                            "TLS versions below 1.2 are not supported"),
+                    Flag.built(
+                            "http-no-verify", BOOL, "false", "Do not verify the HTTPS certificate of the node to join"),
+                    nothing(
+                            "node-encrypt",
+                            BOOL,
+                            "false",
+                            "Encrypt connections between nodes",
+                            "-node-cert and -node-key enable TLS between nodes"),
                     later(
                             "join-source-ip",
                             STRING,
                             "",
-                            "Address from which to ask to join",
+                            "Source IP address of join requests",
                             "choosing the source address"),
-                    nothing("expvar", BOOL, "true", "Serve /debug/vars", "it is not a matter of a flag here"),
+                    nothing("expvar", BOOL, "true", "Serve /debug/vars", "/debug/vars is always served"),
                     nothing("pprof", BOOL, "true", "Serve /debug/pprof", jfr()),
                     nothing("on-disk", BOOL, "false", "Keep the database on disk", "it always is"),
                     nothing(
@@ -340,8 +391,13 @@ final class FlagTable {
                             STRING,
                             "",
                             "Path of the database file",
-                            "the database stays with its log: db/db.sqlite in the data directory"),
-                    nothing("on-disk-startup", BOOL, "false", "Start with the database on disk", "it always is"),
+                            "the database is always db/db.sqlite in the data directory"),
+                    nothing(
+                            "on-disk-startup",
+                            BOOL,
+                            "false",
+                            "Keep the database on disk during startup",
+                            "the database is always on disk"),
                     new Flag(
                             "raft-timeout",
                             DURATION,
@@ -352,63 +408,63 @@ final class FlagTable {
                             "raft-no-freelist-sync",
                             BOOL,
                             "false",
-                            "Leave BoltDB's free list unwritten",
+                            "Do not write BoltDB's free list to disk",
                             "the log is not kept in BoltDB"),
                     nothing(
                             "compression-size",
                             INT,
                             "150",
-                            "Bytes from which on an entry is compressed",
-                            "entries hold many requests and are not compressed"),
+                            "Minimum size in bytes of a log entry that is compressed",
+                            "log entries are never compressed"),
                     nothing(
                             "compression-batch",
                             INT,
                             "5",
-                            "Statements from which on an entry is compressed",
-                            "entries hold many requests and are not compressed")));
+                            "Minimum number of statements in a log entry that is compressed",
+                            "log entries are never compressed")));
 
-    private static final FlagGroup OURS = new FlagGroup(
+    private static final FlagGroup ADDED = new FlagGroup(
             "Not in rqlite",
             List.of(
                     Flag.built(
                             "check",
                             BOOL,
                             "false",
-                            "Look first for what rqlited doctor looks for; an error stops the start"),
+                            "Run the checks of rqlited doctor before starting, and do not start if they find an error"),
                     Flag.built(
                             "join-password-file",
                             STRING,
                             "",
-                            "Path of a file whose first line is the password of -join-as"),
+                            "Path of a file whose first line is the password of the -join-as user"),
                     Flag.built(
                             "node-tls-mode",
                             STRING,
                             "require",
-                            "For switching a running cluster to TLS or back: allow accepts both and dials without, prefer accepts both and dials with, require speaks TLS alone"),
+                            "Mode for switching a running cluster to or from TLS: allow and prefer accept both TLS and plain connections, allow connects without TLS and prefer with TLS; require uses only TLS"),
                     Flag.built(
                             "log-format",
                             STRING,
                             "line",
-                            "Form of the log: line, as in rqlite, or json, one object a line"),
+                            "Log format: line for rqlite's text format, or json for one JSON object per line"),
                     Flag.built(
                             "db-write-budget",
                             DURATION,
                             "10m",
-                            "Time whose worth of SQLite's steps a write may take if its request has no db_timeout; counted, not timed, so that it fails alike on every node; at most 24h"),
+                            "Limit on the work of a write whose request has no db_timeout, at most 24h; the duration is converted to a number of SQLite steps, so that the write succeeds or fails identically on every node"),
                     Flag.built(
                             "disk-reserve",
                             UINT,
                             "67108864",
-                            "Bytes of the disk that the database may not grow into: with less room on a voter, only reads, deletions and upkeep are served; 0 for none"),
+                            "Disk space in bytes to keep free; while a voter has less, the cluster serves only reads, deletions and maintenance; 0 disables the reserve"),
                     Flag.built(
                             "verify-interval",
                             DURATION,
                             "24h",
-                            "Time between two comparisons of all nodes' databases; a node that differs from the majority exits and fetches another's; 0 for none")));
+                            "Interval between comparisons of the databases of all nodes; a node that differs from the majority exits and fetches a copy from another node when restarted; 0 disables the periodic comparison")));
 
-    /// All chapters, in the order of the reference page.
+    /// All groups, in the order of the reference page.
     static final List<FlagGroup> GROUPS =
-            List.of(GENERAL, HTTP, NODE_TLS, CLUSTER, RAFT, DATABASE, QUEUE, AROUND, SEVEN, OURS);
+            List.of(GENERAL, HTTP, NODE_TLS, CLUSTER, RAFT, DATABASE, QUEUE, BACKUP_AND_MONITORING, RQLITE_7, ADDED);
 
     private static final Map<String, Flag> BY_NAME = GROUPS.stream()
             .flatMap(group -> group.flags().stream())
@@ -434,6 +490,6 @@ final class FlagTable {
     }
 
     private static String jfr() {
-        return "a JVM has its own profiler: jcmd PID JFR.start filename=FILE";
+        return "/debug/pprof is always served; the JVM can also be profiled with jcmd PID JFR.start filename=FILE";
     }
 }

@@ -9,20 +9,23 @@ final class FlagsPage {
     private static final String HEAD = """
             # Flags
 
-            <!-- made from the table of flags in rqlite-server; a test compares the two, -Dflags.rewrite writes this file anew -->
+            <!-- Generated from FlagTable in rqlite-server. A test compares the two, and -Dflags.rewrite regenerates this file. -->
 
             ```
             rqlited [flags] <data directory>
             ```
 
-            One or two dashes; `-name value` or `-name=value`; a switch is `-name` or `-name=false`, never `-name false`.
-            Durations are written as `1h30m`, `1.5s`, `50ms`. The last of several wins. Flags end at the first word that is none.
+            A flag starts with one or two dashes and is written as `-name value` or `-name=value`. A switch is written as `-name`
+            or `-name=false`, never as `-name false`. Durations are written as `1h30m`, `1.5s` or `50ms`. If a flag is repeated, its
+            last value is used. Flags must come before the data directory. [Commands](commands.md) describes the other commands of
+            `rqlited` and the environment variables.
 
-            Every flag of rqlite 10 is known, and those of rqlite 7 that rqlite 10 dropped. What *state* says:
+            `rqlited` recognizes every flag of rqlite 10, and the flags of rqlite 7 that rqlite 10 dropped. The *state* column has
+            these values:
 
-            - **works**: as the description says.
-            - **not built yet**: a node that is given it with another value than the default does not start, and says why.
-            - **no effect**: accepted with one warning, for the reason given.
+            - **works**: The flag works as described.
+            - **not built yet**: With a value other than the default, the node does not start and reports the missing feature.
+            - **no effect**: The flag is accepted with a warning and ignored, for the reason given.
             """;
 
     private FlagsPage() {}
@@ -49,7 +52,7 @@ final class FlagsPage {
             case Support.Built _ -> "works";
             case Support.Renamed(var name) -> "works, sets `-" + name + "`";
             case Support.NotBuilt(var part, var harmless) ->
-                "not built yet: " + part + (harmless.isEmpty() ? "" : "; fine with " + harmless(harmless));
+                "not built yet: " + part + (harmless.isEmpty() ? "" : "; also accepts " + harmless(harmless));
             case Support.NoMeaning(var reason) -> "no effect: " + reason.replace("|", "\\|");
         };
     }

@@ -6,11 +6,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.rqlite.api.text.NearestName;
 
-/// What is to be said of flags that do not simply work (A20).
+/// Messages about flags that are unsupported or misplaced (A20).
 public final class Remarks {
     private Remarks() {}
 
-    /// Tells of everything asked for that is not there yet, if so: the node must not start.
+    /// Reports the flags that ask for a feature that is not built yet. If there are any, the node must not start.
     ///
     /// @param line the flags
     /// @return one line that names each such flag and what is missing; empty if there is none
@@ -19,10 +19,10 @@ public final class Remarks {
         return missing.isEmpty() ? "" : "not built yet: " + String.join(", ", missing);
     }
 
-    /// Tells of each flag given that has no effect.
+    /// Reports each given flag that has no effect.
     ///
     /// @param line the flags
-    /// @return one warning a flag, by name
+    /// @return one warning per flag
     public static List<String> noMeaning(CommandLine line) {
         var withoutTls = Stream.of("node-no-verify", "node-verify-server-name")
                 .filter(name ->
@@ -31,11 +31,11 @@ public final class Remarks {
         return Stream.concat(given(line).flatMap(Remarks::idle), withoutTls).toList();
     }
 
-    /// Tells what is wrong with words behind the data directory.
+    /// Reports arguments that follow the data directory.
     ///
-    /// @param line has such words
+    /// @param line a command line with such arguments
     /// @param words the whole command line
-    /// @return in rqlite's words, then the cure where it can be told
+    /// @return rqlite's message, followed by a hint if the mistake is recognized
     public static String surplus(CommandLine line, List<String> words) {
         var rest = line.rest();
         var text = "arguments after data directory (%s) are not accepted ([%s])"
@@ -49,11 +49,11 @@ public final class Remarks {
                 .orElse(text);
     }
 
-    /// Tells of the value of a switch that was taken for the data directory, as in `-fk false`.
+    /// Detects the value of a switch that was taken for the data directory, as in `-fk false`.
     ///
     /// @param line as it was read
     /// @param words the whole command line
-    /// @return how to write it; empty if there is none
+    /// @return a hint with the correct form; empty if there is no such value
     public static Optional<String> swallowed(CommandLine line, List<String> words) {
         var at = words.size() - line.rest().size();
         if (at < 1 || at == words.size()) return Optional.empty();

@@ -7,35 +7,35 @@ import java.util.stream.Collectors;
 public final class Usage {
     private static final String HEAD = """
 
-            rqlite is a relational database that stays up: SQLite on every node, kept the same by Raft.
+            rqlite is a distributed relational database. Every node holds a copy of a SQLite database, replicated by Raft.
 
             Visit https://www.rqlite.io to learn more.
 
             Usage: rqlited [flags] <data directory>
-                   rqlited doctor [flags] <data directory>     says what keeps a node from starting or from the others
-                   rqlited hash-password                       makes a bcrypt hash for the file of -auth
-                   rqlited recover [flags] <data directory>    goes on alone when most nodes, or the database, are lost
-                   rqlited backup verify <file or URL>         checks a backup, and prints its tables and rows
+                   rqlited doctor [flags] <data directory>     check that a node can start and reach the other nodes
+                   rqlited hash-password                       print a bcrypt hash for the -auth file
+                   rqlited recover [flags] <data directory>    create a one-node cluster after losing a majority or the database
+                   rqlited backup verify <file or URL>         verify a backup and print its tables with their row counts
             """;
     private static final String BRIEF = """
             Usage: rqlited [flags] <data directory>
-            A node of its own at localhost:4001: rqlited data
-            One of three: rqlited -raft-addr host1:4002 -http-addr host1:4001 -bootstrap-expect 3 -join host1:4002,host2:4002,host3:4002 data
-            All flags and commands: rqlited -help
+            To start a single node at localhost:4001: rqlited data
+            To start one of three nodes: rqlited -raft-addr host1:4002 -http-addr host1:4001 -bootstrap-expect 3 -join host1:4002,host2:4002,host3:4002 data
+            To list all flags and commands: rqlited -help
             """;
 
     private Usage() {}
 
-    /// What the program is, then every flag.
+    /// The full help text: a description of the program, its commands, and every flag.
     ///
-    /// @return several lines, each ended
+    /// @return several lines, each with a line terminator
     public static String text() {
         return FlagTable.sorted().stream().map(Usage::entry).collect(Collectors.joining("", HEAD, ""));
     }
 
-    /// What somebody needs who has mistyped a command line.
+    /// The short help text that follows an error in the command line.
     ///
-    /// @return four lines, each ended
+    /// @return four lines, each with a line terminator
     public static String brief() {
         return BRIEF;
     }

@@ -26,16 +26,16 @@ class UsageTest {
     void showsTypeHelpAndDefaultAsGoDoes() {
         assertThat(Usage.text())
                 .contains(
-                        "  -raft-snap-int duration\n    \tHow often to look whether a snapshot is called for (default 10s)\n")
-                .contains("  -http-adv-addr string\n    \tAddress of the HTTP API told")
+                        "  -raft-snap-int duration\n    \tInterval between checks of whether a snapshot is needed (default 10s)\n")
+                .contains("  -http-adv-addr string\n    \tHTTP API address advertised")
                 .contains("(default \"localhost:4001\")\n")
-                .contains("  -fk\n    \tEnforce foreign keys");
+                .contains("  -fk\n    \tEnforce foreign key constraints");
     }
 
     @Test
     void marksWhatDoesNotWork() {
         assertThat(Usage.text())
-                .contains("  -otlp-insecure\n    \tPush without TLS [not built yet]\n")
+                .contains("  -otlp-insecure\n    \tConnect to the collector without TLS [not built yet]\n")
                 .contains("  -on-disk\n    \tKeep the database on disk [no effect]\n");
     }
 }
