@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.rqlite.api.Bytes;
 import org.rqlite.engine.log.ByteReader;
 import org.rqlite.engine.log.ByteWriter;
@@ -51,61 +52,35 @@ final class MessageCodec {
     private MessageCodec() {}
 
     static byte[] encode(Question question) {
-        var out = new ByteWriter(64);
-        switch (question) {
-            case Question.Meta _ -> out.put(META);
-            case Question.Join(var voter) -> {
-                out.put(JOIN);
-                out.putFlag(voter);
-            }
-            case Question.Notify _ -> out.put(NOTIFY);
-            case Question.Hello(var known) -> {
-                out.put(HELLO);
-                putAnnouncements(out, known);
-            }
-            case Question.Term(var cluster) -> {
-                out.put(TERM);
-                out.putUuid(cluster);
-            }
-            case Question.ReadIndex(var cluster) -> {
-                out.put(READ_INDEX);
-                out.putUuid(cluster);
-            }
-            case Question.Room _ -> out.put(ROOM);
-            case Question.Verify(var anew) -> {
-                out.put(VERIFY);
-                out.putFlag(anew);
-            }
-            case Question.Piece(var index) -> {
-                out.put(PIECE);
-                out.putSigned(index);
-            }
-            case Question.Differs(var index, var right, var source) -> {
-                out.put(DIFFERS);
-                out.putSigned(index);
-                out.putRun(right.toArray());
-                out.putText(source);
-            }
-            case Question.Found(var message) -> {
-                out.put(FOUND);
-                FoundingCodec.put(out, message);
-            }
-            case Question.Remove(var nodeId) -> {
-                out.put(REMOVE);
-                out.putText(nodeId);
-            }
-            case Question.StepDown(var successor) -> {
-                out.put(STEP_DOWN);
-                out.putFlag(successor.isPresent());
-                successor.ifPresent(out::putText);
-            }
-            case Question.Consent(var attempt, var sought) -> {
-                out.put(CONSENT);
-                out.putSigned(attempt);
-                out.putFlag(sought);
-            }
-        }
-        return out.toArray();
+        return switch (question) {
+            case Question.Meta _ -> message(META, _ -> {});
+            case Question.Join(var voter) -> message(JOIN, out -> out.putFlag(voter));
+            case Question.Notify _ -> message(NOTIFY, _ -> {});
+            case Question.Hello(var known) -> message(HELLO, out -> putAnnouncements(out, known));
+            case Question.Term(var cluster) -> message(TERM, out -> out.putUuid(cluster));
+            case Question.ReadIndex(var cluster) -> message(READ_INDEX, out -> out.putUuid(cluster));
+            case Question.Room _ -> message(ROOM, _ -> {});
+            case Question.Verify(var anew) -> message(VERIFY, out -> out.putFlag(anew));
+            case Question.Piece(var index) -> message(PIECE, out -> out.putSigned(index));
+            case Question.Differs(var index, var right, var source) ->
+                message(DIFFERS, out -> {
+                    out.putSigned(index);
+                    out.putRun(right.toArray());
+                    out.putText(source);
+                });
+            case Question.Found(var step) -> message(FOUND, out -> FoundingCodec.put(out, step));
+            case Question.Remove(var nodeId) -> message(REMOVE, out -> out.putText(nodeId));
+            case Question.StepDown(var successor) ->
+                message(STEP_DOWN, out -> {
+                    out.putFlag(successor.isPresent());
+                    successor.ifPresent(out::putText);
+                });
+            case Question.Consent(var attempt, var sought) ->
+                message(CONSENT, out -> {
+                    out.putSigned(attempt);
+                    out.putFlag(sought);
+                });
+        };
     }
 
     static Question question(byte[] bytes) {
@@ -133,58 +108,38 @@ final class MessageCodec {
     }
 
     static byte[] encode(Answer answer) {
-        var out = new ByteWriter(64);
-        switch (answer) {
-            case Answer.Meta(var leader, var commitIndex, var appliedIndex, var term, var version) -> {
-                out.put(META_IS);
-                putLeader(out, leader);
-                out.putSigned(commitIndex);
-                out.putSigned(appliedIndex);
-                out.putSigned(term);
-                out.putText(version);
-            }
-            case Answer.Done _ -> out.put(DONE);
-            case Answer.NotLeader(var leader) -> {
-                out.put(NOT_LEADER);
-                putLeader(out, leader);
-            }
-            case Answer.Refused(var reason) -> {
-                out.put(REFUSED);
-                out.putText(reason);
-            }
-            case Answer.Known(var known) -> {
-                out.put(KNOWN);
-                putAnnouncements(out, known);
-            }
-            case Answer.TermIs(var inGroup, var term) -> {
-                out.put(TERM_IS);
-                out.putFlag(inGroup);
-                out.putSigned(term);
-            }
-            case Answer.ReadIndexIs(var index) -> {
-                out.put(READ_INDEX_IS);
-                out.putSigned(index);
-            }
-            case Answer.RoomIs(var free, var reserve) -> {
-                out.put(ROOM_IS);
-                out.putSigned(free);
-                out.putSigned(reserve);
-            }
-            case Answer.PieceIs(var piece) -> {
-                out.put(PIECE_IS);
-                VerificationCodec.put(out, piece);
-            }
-            case Answer.Verified(var report) -> {
-                out.put(VERIFIED);
-                VerificationCodec.put(out, report);
-            }
-            case Answer.Founding(var reply) -> {
-                out.put(FOUNDING);
-                out.putFlag(reply.isPresent());
-                reply.ifPresent(message -> FoundingCodec.put(out, message));
-            }
-        }
-        return out.toArray();
+        return switch (answer) {
+            case Answer.Meta meta ->
+                message(META_IS, out -> {
+                    putLeader(out, meta.leader());
+                    out.putSigned(meta.commitIndex());
+                    out.putSigned(meta.appliedIndex());
+                    out.putSigned(meta.term());
+                    out.putText(meta.version());
+                });
+            case Answer.Done _ -> message(DONE, _ -> {});
+            case Answer.NotLeader(var leader) -> message(NOT_LEADER, out -> putLeader(out, leader));
+            case Answer.Refused(var reason) -> message(REFUSED, out -> out.putText(reason));
+            case Answer.Known(var known) -> message(KNOWN, out -> putAnnouncements(out, known));
+            case Answer.TermIs(var inGroup, var term) ->
+                message(TERM_IS, out -> {
+                    out.putFlag(inGroup);
+                    out.putSigned(term);
+                });
+            case Answer.ReadIndexIs(var index) -> message(READ_INDEX_IS, out -> out.putSigned(index));
+            case Answer.RoomIs(var free, var reserve) ->
+                message(ROOM_IS, out -> {
+                    out.putSigned(free);
+                    out.putSigned(reserve);
+                });
+            case Answer.PieceIs(var piece) -> message(PIECE_IS, out -> VerificationCodec.put(out, piece));
+            case Answer.Verified(var report) -> message(VERIFIED, out -> VerificationCodec.put(out, report));
+            case Answer.Founding(var reply) ->
+                message(FOUNDING, out -> {
+                    out.putFlag(reply.isPresent());
+                    reply.ifPresent(step -> FoundingCodec.put(out, step));
+                });
+        };
     }
 
     static Answer answer(byte[] bytes) {
@@ -208,6 +163,13 @@ final class MessageCodec {
         };
         in.end();
         return answer;
+    }
+
+    private static byte[] message(int kind, Consumer<ByteWriter> fields) {
+        var out = new ByteWriter(64);
+        out.put(kind);
+        fields.accept(out);
+        return out.toArray();
     }
 
     private static void putLeader(ByteWriter out, Optional<Member> leader) {

@@ -91,14 +91,7 @@ final class ProposerModel {
             case PROPOSE -> propose();
             case PROPOSE_TOGETHER -> proposer.propose(List.of(proposal(), proposal()));
             case COMMIT -> commit(true);
-            case COMMIT_REPLIED_AS_LOST -> {
-                if (!leads || undecided.isEmpty()) return;
-                var entry = undecided.remove();
-                committed.addAll(entry.requests());
-                entry.reply().completeExceptionally(new IOException("not leader"));
-                unapplied.add(entry);
-                while (!unapplied.isEmpty()) apply(unapplied.remove());
-            }
+            case COMMIT_REPLIED_AS_LOST -> commitRepliedAsLost();
             case COMMIT_APPLIED_LATER -> commit(false);
             case APPLY -> {
                 if (!unapplied.isEmpty()) apply(unapplied.remove());
@@ -138,6 +131,15 @@ final class ProposerModel {
                 proposer.release();
             }
         }
+    }
+
+    private void commitRepliedAsLost() {
+        if (!leads || undecided.isEmpty()) return;
+        var entry = undecided.remove();
+        committed.addAll(entry.requests());
+        entry.reply().completeExceptionally(new IOException("not leader"));
+        unapplied.add(entry);
+        while (!unapplied.isEmpty()) apply(unapplied.remove());
     }
 
     /// Brings everything to an end and checks what was said of each request.
