@@ -51,10 +51,10 @@ public final class AddressResolver extends NameResolverProvider {
 
     @Override
     public @Nullable NameResolver newNameResolver(URI target, NameResolver.Args args) {
-        var address = SCHEME.equals(target.getScheme())
-                ? HostPort.parse(target.getPath().substring(1))
-                : Optional.<HostPort>empty();
-        return address.<NameResolver>map(Lookup::new).orElse(null); // gRPC's word for "not mine"
+        if (!SCHEME.equals(target.getScheme())) return null; // gRPC then asks another provider
+        var address = HostPort.parse(target.getPath().substring(1));
+        if (address.isEmpty()) return null; // gRPC then refuses the target
+        return new Lookup(address.get());
     }
 
     private final class Lookup extends NameResolver {

@@ -227,8 +227,8 @@ public final class PeerService implements AutoCloseable {
     private static final class OurCallsDirectly implements ServerCallExecutorSupplier {
         @Override
         public <Q, A> @Nullable Executor getExecutor(ServerCall<Q, A> call, Metadata headers) {
-            var ours = NAME.equals(call.getMethodDescriptor().getServiceName());
-            return Optional.<Executor>of(Runnable::run).filter(_ -> ours).orElse(null); // gRPC's word for the usual one
+            if (NAME.equals(call.getMethodDescriptor().getServiceName())) return Runnable::run;
+            return null; // gRPC then uses its default executor
         }
     }
 }

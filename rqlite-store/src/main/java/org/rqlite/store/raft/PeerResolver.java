@@ -105,15 +105,10 @@ final class PeerResolver extends NameResolverProvider implements AutoCloseable {
 
     @Override
     public @Nullable NameResolver newNameResolver(URI target, NameResolver.Args args) {
-        if (!SCHEME.equals(target.getScheme())) return none();
+        if (!SCHEME.equals(target.getScheme())) return null; // gRPC then asks another provider
         var asker = NodeThreads.current().orElseGet(() -> askers.getOrDefault(args, this));
         askers.put(args, asker);
         return asker.new Lookup(target.getPath().substring(1), args.getServiceConfigParser());
-    }
-
-    // gRPC's word for "not mine"
-    private static @Nullable NameResolver none() {
-        return Optional.<NameResolver>empty().orElse(null);
     }
 
     /// Tells the threads of one node from those of others.

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
@@ -79,10 +78,9 @@ final class RatisStateMachine extends BaseStateMachine {
     @Override
     public @Nullable SnapshotInfo getLatestSnapshot() {
         // what a load has made of the main file is taken first: Ratis purges its log behind what it takes
-        return Optional.of(apply.told())
-                .filter(told -> told.index() >= 0)
-                .map(told -> new FileListSnapshotInfo(List.of(), told.term(), told.index()))
-                .orElse(null); // Ratis's word for none
+        var told = apply.told();
+        if (told.index() < 0) return null; // Ratis takes null for "no snapshot"
+        return new FileListSnapshotInfo(List.of(), told.term(), told.index());
     }
 
     @Override
@@ -123,7 +121,7 @@ final class RatisStateMachine extends BaseStateMachine {
         var leader = role.getFollowerInfo().getLeaderInfo().getId().getId().toStringUtf8();
         endNewcomer(); // Ratis deletes entries that a snapshot covers
         return catchUp.call(leader, first.getIndex())
-                .thenApply(received -> received.map(RatisStateMachine::ratis).orElse(null)); // Ratis's word for none
+                .thenApply(received -> received.map(RatisStateMachine::ratis).orElse(null)); // null: not installed
     }
 
     /// Under Ratis's server lock, when a snapshot was received.
