@@ -126,7 +126,7 @@ record RunningParts(
                 var terms = new Terms(client, book, self::cluster, () -> logged.over(raft.applied()));
                 var readIndex = new ReadIndex(
                         self.id(),
-                        raft.standing(),
+                        raft.state(),
                         new TermRound.Asking(terms, config.raft().heartbeatTimeout(), raft.deadlines()),
                         raftCounters);
                 var forming = ClusterMembership.start(new ClusterMembership.Parts(

@@ -105,7 +105,7 @@ final class RaftMember {
                     config(),
                     (reason, message, cause) -> halts.add(reason + " " + message + " " + cause));
             var asking = new TermRound.Asking(this::termOf, config().times().heartbeat(), node.deadlines());
-            var readIndex = new ReadIndex(id, node.standing(), asking, counters);
+            var readIndex = new ReadIndex(id, node.state(), asking, counters);
             open = new Open(databaseFolder, engine, database, node, readIndex);
             return this;
         } catch (IOException e) {

@@ -44,7 +44,7 @@ public final class ClusterMembership implements Formation, AutoCloseable {
     private final Announcing announcing;
     private final Joining joining;
     private final Admission admission;
-    private final Departures departures;
+    private final RemovalAndStepDown removals;
     private final RecordKeeper membership;
     private final LeaderWatch watch;
     private final MemberWatch members;
@@ -70,7 +70,7 @@ public final class ClusterMembership implements Formation, AutoCloseable {
         this.lost = new LostVoters(self, raft, parts.record());
         this.admission =
                 new Admission(self, raft, book, callers, announcing, changes, lost, new JoinCounters(parts.metrics()));
-        this.departures = new Departures(self, raft, book, parts.client(), changes);
+        this.removals = new RemovalAndStepDown(self, raft, book, parts.client(), changes);
         this.membership = new RecordKeeper(self, founding, book, admission::isUnderWay);
         this.watch = new LeaderWatch(self, book);
         this.members = new MemberWatch(book);
@@ -195,7 +195,7 @@ public final class ClusterMembership implements Formation, AutoCloseable {
     public JoinOutcome join(String address, Duration timeout) {
         greeter.target(address);
         var outcome = joining.join(address, timeout);
-        if (outcome instanceof JoinOutcome.Joined) departures.joined();
+        if (outcome instanceof JoinOutcome.Joined) removals.joined();
         return outcome;
     }
 
@@ -238,7 +238,7 @@ public final class ClusterMembership implements Formation, AutoCloseable {
     ///
     /// @return true until it has joined again
     public boolean isDismissed() {
-        return departures.isDismissed();
+        return removals.isDismissed();
     }
 
     /// Whom this node waits for while there is no leader.
@@ -254,7 +254,7 @@ public final class ClusterMembership implements Formation, AutoCloseable {
     /// @param id of the member
     /// @param timeout longest wait
     public void remove(String id, Duration timeout) {
-        departures.remove(id, timeout);
+        removals.remove(id, timeout);
     }
 
     /// As [org.rqlite.api.Cluster#stepDown].
@@ -262,7 +262,7 @@ public final class ClusterMembership implements Formation, AutoCloseable {
     /// @param successor id of a voter
     /// @param timeout longest wait
     public void stepDown(Optional<String> successor, Duration timeout) {
-        departures.stepDown(successor, timeout);
+        removals.stepDown(successor, timeout);
     }
 
     /// Answers what concerns the cluster.
@@ -279,8 +279,8 @@ public final class ClusterMembership implements Formation, AutoCloseable {
             case Question.Consent consent -> Optional.of(consent(from, consent));
             case Question.Hello hello -> Optional.of(hello(hello));
             case Question.Found(var message) -> Optional.of(found(from, message));
-            case Question.Remove remove -> Optional.of(departures.answer(from, remove));
-            case Question.StepDown stepDown -> Optional.of(departures.answer(stepDown));
+            case Question.Remove remove -> Optional.of(removals.answer(from, remove));
+            case Question.StepDown stepDown -> Optional.of(removals.answer(stepDown));
             case Question.Meta _, Question.Term _, Question.ReadIndex _, Question.Room _, Question.OfVerification _ ->
                 Optional.empty();
         };

@@ -50,7 +50,7 @@ final class PeerStream extends ClientCall.Listener<byte[]> {
     private final Map<Long, Sent> sent = new HashMap<>(); // guarded by lock: without a reply
     private long waitingBytes; // guarded by lock
     private long numbers; // guarded by lock: frames numbered so far
-    private boolean flying; // guarded by lock: a message was not taken yet
+    private boolean inFlight; // guarded by lock: a message was not taken yet
     private boolean sending; // guarded by lock: a thread is between taking frames and having sent them
     private boolean retired; // guarded by lock: takes no more frames, ends when none waits
     private @Nullable PeerException over; // guarded by lock: why the stream has ended
@@ -147,11 +147,11 @@ final class PeerStream extends ClientCall.Listener<byte[]> {
             }
             waiting.add(frame);
             waitingBytes += frame.body().length;
-            free = !flying && !sending;
+            free = !inFlight && !sending;
         } finally {
             lock.unlock();
         }
-        if (free) depart();
+        if (free) sendWaiting();
         if (!frame.reply().isDone()) frame.endsBy(deadlines.in(timeout, () -> giveUp(frame, "no answer in time")));
     }
 
@@ -173,7 +173,7 @@ final class PeerStream extends ClientCall.Listener<byte[]> {
             lock.unlock();
         }
         frame.fail(new PeerException(kind, address + ": " + why));
-        depart();
+        sendWaiting();
     }
 
     /// Tells the other node that nobody will fetch the results of a request.
@@ -185,7 +185,7 @@ final class PeerStream extends ClientCall.Listener<byte[]> {
         } finally {
             lock.unlock();
         }
-        depart();
+        sendWaiting();
     }
 
     private static Sent dropping(long number) {
@@ -203,7 +203,7 @@ final class PeerStream extends ClientCall.Listener<byte[]> {
         } finally {
             lock.unlock();
         }
-        depart();
+        sendWaiting();
     }
 
     /// Ends the stream now.
@@ -220,7 +220,7 @@ final class PeerStream extends ClientCall.Listener<byte[]> {
     @Override
     public void onReady() {
         stands = true;
-        depart();
+        sendWaiting();
     }
 
     @Override
@@ -248,7 +248,7 @@ final class PeerStream extends ClientCall.Listener<byte[]> {
             var ended = new ArrayList<Sent>(replies.size());
             var ends = new ArrayList<Reply>(replies.size());
             take(replies, ended, ends);
-            depart();
+            sendWaiting();
             for (var i = 0; i < ended.size(); i++) ended.get(i).end(ends.get(i));
         } catch (EntryFormatException e) {
             cancel("a damaged reply: " + e.getMessage());
@@ -268,7 +268,7 @@ final class PeerStream extends ClientCall.Listener<byte[]> {
                     case Reply.Broken broken -> broken.number();
                 };
                 if (number == 0) {
-                    flying = false;
+                    inFlight = false;
                     continue;
                 }
                 var frame = sent.remove(number);
@@ -306,7 +306,7 @@ final class PeerStream extends ClientCall.Listener<byte[]> {
     }
 
     /// Sends what waits if nothing is under way.
-    private void depart() {
+    private void sendWaiting() {
         while (true) {
             byte[] message;
             lock.lock();
@@ -316,9 +316,9 @@ final class PeerStream extends ClientCall.Listener<byte[]> {
                     sending = true; // for ever: nothing follows
                     message = new byte[0];
                 } else {
-                    if (flying || waiting.isEmpty() || !call.isReady()) return;
+                    if (inFlight || waiting.isEmpty() || !call.isReady()) return;
                     message = pack();
-                    flying = true;
+                    inFlight = true;
                     sending = true;
                 }
             } finally {
@@ -329,7 +329,7 @@ final class PeerStream extends ClientCall.Listener<byte[]> {
             lock.lock();
             try {
                 sending = false;
-                if (flying) return;
+                if (inFlight) return;
             } finally {
                 lock.unlock();
             }

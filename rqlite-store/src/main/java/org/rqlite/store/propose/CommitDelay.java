@@ -38,7 +38,7 @@ final class CommitDelay {
         this.longest = longest;
     }
 
-    /// A batch has landed and nothing is in flight.
+    /// A batch has completed and nothing is in flight.
     ///
     /// @param requests that it answered
     /// @param waiting requests that wait already
@@ -61,7 +61,7 @@ final class CommitDelay {
         return waiting >= expected ? 0 : Math.max(0, untilNanos - nowNanos);
     }
 
-    /// A batch departs with nothing else in flight.
+    /// A batch is sent with nothing else in flight.
     ///
     /// @param requests in it
     void sent(int requests) {

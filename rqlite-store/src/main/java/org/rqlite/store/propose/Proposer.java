@@ -51,7 +51,7 @@ public final class Proposer implements BatchResults {
     private final ProposalQueue waiting = new ProposalQueue(); // guarded by lock
     private final NodeEntries own = new NodeEntries(); // guarded by lock: entries of the node itself, go first
     private final ArrayDeque<Batch> inFlight = new ArrayDeque<>(); // guarded by lock: the oldest first
-    private boolean alarmed; // guarded by lock: somebody comes back when the next may be sent
+    private boolean timerSet; // guarded by lock: a thread waits until the next batch may be sent
     private long numbers; // guarded by lock: entries numbered so far
     private boolean held; // guarded by lock: nothing is sent
     private boolean closed; // guarded by lock
@@ -95,7 +95,7 @@ public final class Proposer implements BatchResults {
         try {
             var refusal = enqueue(proposal);
             if (refusal.isPresent()) throw refusal.get();
-            if (!mayDepart()) return;
+            if (!maySend()) return;
         } finally {
             lock.unlock();
         }
@@ -113,7 +113,7 @@ public final class Proposer implements BatchResults {
                 enqueue(proposal)
                         .ifPresent(why -> refused.add(() -> proposal.outcome().completeExceptionally(why)));
             }
-            free = mayDepart();
+            free = maySend();
         } finally {
             lock.unlock();
         }
@@ -231,7 +231,7 @@ public final class Proposer implements BatchResults {
             lock.unlock();
         }
         if (done == null) {
-            departPiece(number);
+            sendNextPiece(number);
         } else {
             sendWaiting();
             done.succeed(index, results);
@@ -311,8 +311,8 @@ public final class Proposer implements BatchResults {
         refused.forEach(proposal -> proposal.outcome().completeExceptionally(new NotOpenException()));
     }
 
-    /// Whether something is in flight.
-    public boolean isFlying() {
+    /// Whether an entry was sent and is neither applied nor given up.
+    public boolean hasEntriesInFlight() {
         lock.lock();
         try {
             return !inFlight.isEmpty();
@@ -342,7 +342,7 @@ public final class Proposer implements BatchResults {
     }
 
     /// Sends the next piece of an upload.
-    private void departPiece(long number) {
+    private void sendNextPiece(long number) {
         sending.lock();
         try {
             Optional<Batch> upload;
@@ -363,7 +363,7 @@ public final class Proposer implements BatchResults {
     private Optional<Batch> takeNext() {
         lock.lock();
         try {
-            if (!mayDepart()) return Optional.empty();
+            if (!maySend()) return Optional.empty();
             var batch = nextBatch();
             batch.ifPresent(next -> {
                 if (inFlight.isEmpty()) commitDelay.sent(next.requests());
@@ -376,15 +376,15 @@ public final class Proposer implements BatchResults {
         }
     }
 
-    /// Whether a batch may be sent now; if one may later, somebody comes back then.
-    private boolean mayDepart() {
+    /// Whether a batch may be sent now; if one may be sent later, sets a timer for it.
+    private boolean maySend() {
         if (held || (waiting.isEmpty() && own.isEmpty() && !inFlight.isEmpty())) return false;
         // an upload, or an entry of the node's own, goes alone
         if (!inFlight.isEmpty() && (inFlight.peekLast().isAlone() || !own.isEmpty())) return false;
         var wait = waitNanos(System.nanoTime());
-        if (wait > 0 && wait < InFlightWindow.NEVER && !alarmed) {
-            alarmed = true;
-            Thread.ofVirtual().name("departure").start(() -> comeBack(wait));
+        if (wait > 0 && wait < InFlightWindow.NEVER && !timerSet) {
+            timerSet = true;
+            Thread.ofVirtual().name("proposer-timer").start(() -> sendAfter(wait));
         }
         return wait == 0;
     }
@@ -394,11 +394,11 @@ public final class Proposer implements BatchResults {
         return own.isEmpty() && !waiting.isEmpty() ? commitDelay.waitNanos(waiting.size(), nowNanos) : 0;
     }
 
-    private void comeBack(long nanos) {
+    private void sendAfter(long nanos) {
         LockSupport.parkNanos(nanos);
         lock.lock();
         try {
-            alarmed = false;
+            timerSet = false;
         } finally {
             lock.unlock();
         }

@@ -40,7 +40,7 @@ import org.rqlite.store.wait.Polling;
 /// Any thread may ask; with no group every question has an answer: nobody leads, nothing is committed.
 public final class RaftNode implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(RaftNode.class.getName());
-    private static final Duration FLIGHT_HOME = Duration.ofSeconds(1);
+    private static final Duration REPLICATION_WAIT = Duration.ofSeconds(1); // for entries that were sent
 
     private final RaftConfig config;
     private final Halt halt;
@@ -56,7 +56,7 @@ public final class RaftNode implements AutoCloseable {
     private final MembershipChanges changes;
     private final Deadlines deadlines = Deadlines.start("raft-deadlines");
     private final IndexWaits waits;
-    private final GroupStanding standing;
+    private final LocalRaftState state;
     private final GroupWatch groups;
     private final SnapshotRequests snapshots;
     private final RaftWatch watch;
@@ -81,7 +81,7 @@ public final class RaftNode implements AutoCloseable {
         this.server = serve(parts);
         this.changes = new MembershipChanges(self, peerId);
         this.waits = new IndexWaits(apply, deadlines);
-        this.standing = new GroupStanding(server::group, () -> applied().at());
+        this.state = new LocalRaftState(server::group, () -> applied().at());
         this.groups = new GroupWatch(new GroupWatch.Parts(server, config.nodeId(), apply, catchUp, redials, halt));
         this.snapshots = new SnapshotRequests(self, peerId, server, apply, parts.database(), config.trigger());
         this.watch = RaftWatch.start(
@@ -200,7 +200,7 @@ public final class RaftNode implements AutoCloseable {
         return proposer;
     }
 
-    /// How the node stands now.
+    /// The node's current state, for reports.
     ///
     /// @return as far as it can be told; a closed node is `Shutdown`
     public RaftView view() {
@@ -209,11 +209,11 @@ public final class RaftNode implements AutoCloseable {
                 .orElseGet(() -> RaftView.outside(apply.clean()));
     }
 
-    /// How this node stands in its group.
+    /// This node's state in its group.
     ///
     /// @return for the whole life of the node
-    public Standing standing() {
-        return standing;
+    public RaftState state() {
+        return state;
     }
 
     /// What ends waits in time.
@@ -227,14 +227,14 @@ public final class RaftNode implements AutoCloseable {
     ///
     /// @return [Members#NONE] if the node is in no group, or waits to be added to one
     public Members members() {
-        return standing.members();
+        return state.members();
     }
 
     /// Whether this node leads.
     ///
     /// @return true if it leads and has applied everything that earlier terms committed
     public boolean isReadyLeader() {
-        return standing.readyTerm().isPresent();
+        return state.readyTerm().isPresent();
     }
 
     /// Whether this node leads, ready or not.
@@ -259,14 +259,14 @@ public final class RaftNode implements AutoCloseable {
     ///
     /// @return its id; empty while none is known or ready, or this node has started and not caught up
     public Optional<String> servingLeader() {
-        return standing.servingLeader(config.nodeId());
+        return state.servingLeader(config.nodeId());
     }
 
     /// The highest index known to be committed.
     ///
     /// @return counted from 0; -1 for none
     public long commitIndex() {
-        return standing.commitIndex();
+        return state.commitIndex();
     }
 
     /// The current term.
@@ -317,7 +317,7 @@ public final class RaftNode implements AutoCloseable {
         learnHowFarAllAre(group);
         proposer.hold(); // nothing is in flight then, so nothing is of unknown fate (S9)
         try {
-            Polling.until(() -> !proposer.isFlying(), FLIGHT_HOME);
+            Polling.until(() -> !proposer.hasEntriesInFlight(), REPLICATION_WAIT);
             changes.transfer(server.server(), group, successor, timeout);
         } finally {
             if (!isLeader()) proposer.giveUp("leadership was handed over");
@@ -332,7 +332,7 @@ public final class RaftNode implements AutoCloseable {
         if (record.isEmpty() || Followers.of(group.division()).stream().allMatch(one -> one.matchIndex() >= 0)) return;
         proposer.propose(new Entry.LevelRaised(record.get().featureLevel())); // changes nothing
         Polling.until(
-                () -> Followers.of(group.division()).stream().allMatch(one -> one.matchIndex() >= 0), FLIGHT_HOME);
+                () -> Followers.of(group.division()).stream().allMatch(one -> one.matchIndex() >= 0), REPLICATION_WAIT);
     }
 
     /// Tells a follower at once how far the log is committed, if it does not know: somebody there waits for it.
@@ -377,7 +377,7 @@ public final class RaftNode implements AutoCloseable {
         if (!closing.compareAndSet(false, true)) return;
         watch.close();
         proposer.close();
-        Polling.until(() -> !proposer.isFlying(), FLIGHT_HOME);
+        Polling.until(() -> !proposer.hasEntriesInFlight(), REPLICATION_WAIT);
         server.close();
         proposer.giveUp("node is stopping");
         apply.close();

@@ -10,7 +10,7 @@ public interface Leadership {
     /// Whether this node leads.
     ///
     /// @return whether it can also serve: it has applied all that earlier leaders committed
-    Standing standing();
+    Role role();
 
     /// The leader, if it is another node.
     ///
@@ -23,7 +23,7 @@ public interface Leadership {
     Optional<UUID> cluster();
 
     /// What this node is.
-    enum Standing {
+    enum Role {
         /// Leads and serves.
         READY,
         /// Leads, but has not caught up.

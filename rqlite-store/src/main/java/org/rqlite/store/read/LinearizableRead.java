@@ -51,7 +51,7 @@ public final class LinearizableRead {
         while (true) {
             DatabaseException refusal;
             try {
-                return switch (leadership.standing()) {
+                return switch (leadership.role()) {
                     case READY -> ownIndex.readIndex(timeout);
                     case LEADING -> throw new NotReadyException();
                     case FOLLOWING -> leaderIndex.ask(timeout);

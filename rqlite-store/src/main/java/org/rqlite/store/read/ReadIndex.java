@@ -11,7 +11,7 @@ import org.rqlite.api.DatabaseException;
 import org.rqlite.api.LeaderNotFoundException;
 import org.rqlite.api.NotLeaderException;
 import org.rqlite.store.raft.RaftCounters;
-import org.rqlite.store.raft.Standing;
+import org.rqlite.store.raft.RaftState;
 import org.rqlite.store.wait.SharedRound;
 
 /// The round of a linearizable read (A7; Ongaro §6.4): proves that nobody has acknowledged anything that this
@@ -21,7 +21,7 @@ import org.rqlite.store.wait.SharedRound;
 /// first that made the last one; the others too if one says no, or is not heard soon. Any thread may ask.
 public final class ReadIndex {
     private final String self;
-    private final Standing standing;
+    private final RaftState state;
     private final TermRound.Asking asking;
     private final RaftCounters counters;
     private final SharedRound<Long> rounds = new SharedRound<>(this::begin);
@@ -30,9 +30,9 @@ public final class ReadIndex {
     /// @param self id of this node
     /// @param asking how voters are asked
     /// @param counters of rounds
-    public ReadIndex(String self, Standing standing, TermRound.Asking asking, RaftCounters counters) {
+    public ReadIndex(String self, RaftState state, TermRound.Asking asking, RaftCounters counters) {
         this.self = self;
-        this.standing = standing;
+        this.state = state;
         this.asking = asking;
         this.counters = counters;
     }
@@ -59,9 +59,9 @@ public final class ReadIndex {
 
     /// The same without blocking; completed on a thread that must not be blocked, within two rounds.
     public CompletableFuture<Long> readIndex() {
-        if (standing.members().voters().isEmpty())
+        if (state.members().voters().isEmpty())
             return CompletableFuture.failedFuture(new LeaderNotFoundException()); // in no group
-        var index = standing.members().isLoneVoter(self) ? alone() : rounds.join();
+        var index = state.members().isLoneVoter(self) ? alone() : rounds.join();
         return index.whenComplete((_, error) -> counters.readIndex(error == null));
     }
 
@@ -71,10 +71,10 @@ public final class ReadIndex {
     }
 
     private CompletableFuture<Long> begin() {
-        var term = standing.readyTerm(); // step 1
+        var term = state.readyTerm(); // step 1
         if (term.isEmpty()) return CompletableFuture.failedFuture(new NotLeaderException());
-        var index = standing.commitIndex(); // step 2
-        return new TermRound(self, term.getAsLong(), standing.members(), asking)
+        var index = state.commitIndex(); // step 2
+        return new TermRound(self, term.getAsLong(), state.members(), asking)
                 .run(prompt) // step 3
                 .thenCompose(agreed -> {
                     prompt = agreed;
@@ -85,14 +85,14 @@ public final class ReadIndex {
 
     /// The round of a lone voter: there is nobody to ask.
     private CompletableFuture<Long> alone() {
-        var term = standing.readyTerm();
+        var term = state.readyTerm();
         if (term.isEmpty()) return CompletableFuture.failedFuture(new NotLeaderException());
-        return confirmed(term.getAsLong(), standing.commitIndex());
+        return confirmed(term.getAsLong(), state.commitIndex());
     }
 
     /// Step 4: the node may have lost and regained leadership while it asked.
     private CompletableFuture<Long> confirmed(long term, long index) {
-        return standing.readyTerm().equals(OptionalLong.of(term))
+        return state.readyTerm().equals(OptionalLong.of(term))
                 ? CompletableFuture.completedFuture(index)
                 : CompletableFuture.failedFuture(new NotLeaderException());
     }

@@ -76,7 +76,7 @@ public final class ReadLevels {
     /// @throws LeaderNotFoundException if nobody leads
     /// @throws NotLeaderException if another node leads
     public void requireReadyLeader() {
-        switch (leadership.standing()) {
+        switch (leadership.role()) {
             case READY -> {
                 if (restoring) throw new NotReadyException(); // the restore would replace a write (S15)
             }

@@ -68,7 +68,7 @@ public final class LeaderSearch {
     }
 
     private <T> T attempt(Task<T> task, Optional<Peer> named) {
-        return switch (leadership.standing()) {
+        return switch (leadership.role()) {
             case READY -> task.here();
             case LEADING -> throw new NotReadyException();
             case FOLLOWING -> task.at(named.or(leadership::other).orElseThrow(LeaderNotFoundException::new));

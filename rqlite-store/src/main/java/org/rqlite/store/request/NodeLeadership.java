@@ -23,9 +23,9 @@ public final class NodeLeadership implements Leadership {
     }
 
     @Override
-    public Standing standing() {
-        if (node.isReadyLeader()) return Standing.READY;
-        return node.isLeader() ? Standing.LEADING : Standing.FOLLOWING;
+    public Role role() {
+        if (node.isReadyLeader()) return Role.READY;
+        return node.isLeader() ? Role.LEADING : Role.FOLLOWING;
     }
 
     @Override

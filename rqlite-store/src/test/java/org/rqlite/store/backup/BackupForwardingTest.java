@@ -23,7 +23,7 @@ import org.rqlite.api.Peer;
 import org.rqlite.api.metrics.Metrics;
 import org.rqlite.store.peer.PeerClient;
 import org.rqlite.store.read.Leadership;
-import org.rqlite.store.read.Leadership.Standing;
+import org.rqlite.store.read.Leadership.Role;
 import org.rqlite.store.read.SetLeadership;
 import org.rqlite.store.request.ForwardCounters;
 import org.rqlite.store.request.OtherNode;
@@ -53,7 +53,7 @@ class BackupForwardingTest {
     @Test
     void theLeaderMakesItsOwn() {
         var leadership = new SetLeadership();
-        leadership.standing = Standing.READY;
+        leadership.role = Role.READY;
 
         forwarding(HERE, leadership, WAIT).backUp(backup(true), arrived::write);
 

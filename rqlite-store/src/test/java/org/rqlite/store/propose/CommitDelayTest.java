@@ -23,7 +23,7 @@ class CommitDelayTest {
     }
 
     @Test
-    void aLotDepartsWhenAllThatWereAnsweredAreBackOrAFlightHasPassed() {
+    void aBatchIsSentWhenAllAnsweredClientsAreBackOrTheLastLatencyHasPassed() {
         comesBack();
         complete(10, 3);
 

@@ -33,7 +33,7 @@ class InFlightWindowTest {
     @Test
     void aBusyProcessorIsNoLongWay() {
         complete(63, 50 * MILLI);
-        complete(1, 2 * MILLI); // the shortest flight tells
+        complete(1, 2 * MILLI); // the shortest latency decides
 
         assertThat(window.waitNanos(1, 0)).isEqualTo(InFlightWindow.NEVER);
     }

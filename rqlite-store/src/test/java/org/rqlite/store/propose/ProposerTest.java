@@ -87,7 +87,7 @@ class ProposerTest {
     }
 
     @Test
-    void requestsThatCameTogetherDepartTogetherInTheirOrder() {
+    void requestsThatCameTogetherAreSentTogetherInTheirOrder() {
         var together = proposals("a", "b", "c");
 
         proposer.propose(together);
@@ -102,7 +102,7 @@ class ProposerTest {
     }
 
     @Test
-    void requestsThatCameTogetherWaitForTheFlightBehindThoseThatCameBefore() {
+    void requestsThatCameTogetherWaitForTheEntryInFlightBehindThoseThatCameBefore() {
         propose("first");
         propose("second");
 
@@ -136,7 +136,7 @@ class ProposerTest {
         proposer.propose(List.<Proposal>of());
 
         assertThat(log).isEmpty();
-        assertThat(proposer.isFlying()).isFalse();
+        assertThat(proposer.hasEntriesInFlight()).isFalse();
     }
 
     @Test
@@ -156,7 +156,7 @@ class ProposerTest {
     }
 
     @Test
-    void s9RequestsThatCameTogetherShareTheFateOfTheirFlight() {
+    void s9RequestsThatCameTogetherShareTheFateOfTheirEntry() {
         var pending = proposals("a", "b");
         proposer.propose(pending);
         var waiting = proposals("c", "d");
@@ -280,7 +280,7 @@ class ProposerTest {
     }
 
     @Test
-    void s9WhenLeadershipIsLostTheFlightIsUnknownAndWhatWaitsCertainlyNotWritten() {
+    void s9WhenLeadershipIsLostTheEntryInFlightIsUnknownAndWhatWaitsCertainlyNotWritten() {
         var pending = propose("a");
         var waiting = propose("b");
 
@@ -298,7 +298,7 @@ class ProposerTest {
     }
 
     @Test
-    void s9TheWindowOpensAgainHoweverAFlightEnds() {
+    void s9TheWindowOpensAgainHoweverAnEntryEnds() {
         propose("a");
         replies.get(0).completeExceptionally(new IOException("gone"));
         propose("b");
@@ -310,12 +310,12 @@ class ProposerTest {
     }
 
     @Test
-    void s9AFlightThatTakesTooLongIsUnknownAndWhatWaitsIsRefused() {
+    void s9AnEntryThatTakesTooLongIsUnknownAndWhatWaitsIsRefused() {
         var pending = propose("a");
         var waiting = propose("b");
 
         proposer.giveUpAfter(Duration.ofHours(1).toNanos());
-        assertThat(proposer.isFlying()).isTrue();
+        assertThat(proposer.hasEntriesInFlight()).isTrue();
         proposer.giveUpAfter(0);
 
         assertThatThrownBy(() -> pending.await()).isInstanceOf(CommitUnknownException.class);
@@ -323,7 +323,7 @@ class ProposerTest {
     }
 
     @Test
-    void aResultThatComesAfterTheFlightWasGivenUpIsNobodys() {
+    void aResultThatComesAfterTheEntryWasGivenUpIsNobodys() {
         var pending = propose("a");
         proposer.giveUp("lost");
         propose("b");
@@ -331,7 +331,7 @@ class ProposerTest {
         proposer.applied(numbers.get(0), 5, List.of(result(0)));
 
         assertThatThrownBy(() -> pending.await()).isInstanceOf(CommitUnknownException.class);
-        assertThat(proposer.isFlying()).isTrue();
+        assertThat(proposer.hasEntriesInFlight()).isTrue();
         assertThat(log).hasSize(2);
     }
 
@@ -423,7 +423,7 @@ class ProposerTest {
     }
 
     @Test
-    void closingRefusesWhatWaitsAndLetsTheFlightComeHome() {
+    void closingRefusesWhatWaitsAndLetsTheEntryInFlightComplete() {
         var pending = propose("a");
         var waiting = propose("b");
 
@@ -441,7 +441,7 @@ class ProposerTest {
         var refused = propose("a");
 
         assertThatThrownBy(() -> refused.await()).isInstanceOf(DatabaseException.class);
-        assertThat(proposer.isFlying()).isFalse();
+        assertThat(proposer.hasEntriesInFlight()).isFalse();
     }
 
     private static List<Proposal> proposals(String... sqls) {

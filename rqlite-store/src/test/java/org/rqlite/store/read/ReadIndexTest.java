@@ -24,7 +24,7 @@ import org.rqlite.api.metrics.Metrics;
 import org.rqlite.api.metrics.Sample;
 import org.rqlite.store.raft.Members;
 import org.rqlite.store.raft.RaftCounters;
-import org.rqlite.store.raft.Standing;
+import org.rqlite.store.raft.RaftState;
 import org.rqlite.store.wait.Deadlines;
 import org.rqlite.store.wait.Polling;
 
@@ -320,7 +320,7 @@ class ReadIndexTest {
                 : CompletableFuture.completedFuture(terms.getOrDefault(id, OptionalLong.empty()));
     }
 
-    private final class Fixed implements Standing {
+    private final class Fixed implements RaftState {
         @Override
         public OptionalLong readyTerm() {
             return readyTerm;

@@ -8,7 +8,7 @@ import org.rqlite.store.request.OtherNode;
 
 /// Leadership as a test sets it.
 public final class SetLeadership implements Leadership {
-    public volatile Standing standing = Standing.FOLLOWING;
+    public volatile Role role = Role.FOLLOWING;
     public volatile Optional<Peer> other = Optional.empty();
     public volatile Runnable asked = () -> {}; // before it is said who else leads
 
@@ -19,8 +19,8 @@ public final class SetLeadership implements Leadership {
     }
 
     @Override
-    public Standing standing() {
-        return standing;
+    public Role role() {
+        return role;
     }
 
     @Override

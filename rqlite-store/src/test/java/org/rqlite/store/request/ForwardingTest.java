@@ -37,7 +37,7 @@ import org.rqlite.api.TransactionFailedException;
 import org.rqlite.api.metrics.Metrics;
 import org.rqlite.store.peer.PeerClient;
 import org.rqlite.store.read.Leadership;
-import org.rqlite.store.read.Leadership.Standing;
+import org.rqlite.store.read.Leadership.Role;
 import org.rqlite.store.read.SetLeadership;
 import org.rqlite.testkit.Ports;
 
@@ -64,7 +64,7 @@ class ForwardingTest {
     @Test
     void theLeaderServesItsOwnRequests() {
         var leadership = new SetLeadership();
-        leadership.standing = Standing.READY;
+        leadership.role = Role.READY;
 
         var served = forwarding(leadership, WAIT).run(write(), false, (_, _) -> new Served(4), results);
 
@@ -138,9 +138,8 @@ class ForwardingTest {
     @Test
     void aNodeThatIsElectedMeanwhileServesItself() {
         var leadership = new SetLeadership();
-        leadership.standing = Standing.LEADING;
-        CompletableFuture.delayedExecutor(200, TimeUnit.MILLISECONDS)
-                .execute(() -> leadership.standing = Standing.READY);
+        leadership.role = Role.LEADING;
+        CompletableFuture.delayedExecutor(200, TimeUnit.MILLISECONDS).execute(() -> leadership.role = Role.READY);
 
         var served = forwarding(leadership, WAIT).run(write(), false, (_, _) -> new Served(3), results);
 
@@ -150,7 +149,7 @@ class ForwardingTest {
     @Test
     void aLeaderThatDoesNotGetReadySaysSo() {
         var leadership = new SetLeadership();
-        leadership.standing = Standing.LEADING;
+        leadership.role = Role.LEADING;
 
         assertThatThrownBy(() -> forwarding(leadership, SHORT).run(write(), false, NEVER, results))
                 .isInstanceOf(NotReadyException.class);
@@ -178,7 +177,7 @@ class ForwardingTest {
                 var other = new OtherNode()) {
             var leadership = SetLeadership.of(one);
             one.runner = (_, _) -> {
-                if (one.runs.get() == 3) leadership.standing = Standing.READY;
+                if (one.runs.get() == 3) leadership.role = Role.READY;
                 throw new NotLeaderException(other.peer());
             };
             other.runner = (_, _) -> {
@@ -198,14 +197,14 @@ class ForwardingTest {
     void leadershipLostHereBeforeAnythingWasProposedGoesToTheNewLeader() throws IOException {
         try (var newer = new OtherNode()) {
             var leadership = SetLeadership.of(newer);
-            leadership.standing = Standing.READY;
+            leadership.role = Role.READY;
 
             var served = forwarding(leadership, WAIT)
                     .run(
                             write(),
                             false,
                             (_, _) -> {
-                                leadership.standing = Standing.FOLLOWING;
+                                leadership.role = Role.FOLLOWING;
                                 throw new NotLeaderException();
                             },
                             results);

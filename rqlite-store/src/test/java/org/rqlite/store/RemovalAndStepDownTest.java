@@ -21,7 +21,7 @@ import org.rqlite.api.RefusedException;
 
 /// Members that leave, and leaders that step down.
 @Tag("full")
-class DeparturesTest {
+class RemovalAndStepDownTest {
     private static final Duration WAIT = Duration.ofSeconds(20);
     private static final Duration HAND_OVER = Duration.ofSeconds(10); // the longest, whatever is asked for
 
@@ -115,7 +115,7 @@ class DeparturesTest {
         var leader = cluster.awaitLeader();
         var gone = other(leader);
         gone.crash();
-        try (var log = new TakenLog("org.rqlite.store.membership.Departures")) {
+        try (var log = new TakenLog("org.rqlite.store.membership.RemovalAndStepDown")) {
             other(leader, gone).store().services().cluster().remove("nobody:4002", WAIT);
             assertThat(log.about("INFO: "))
                     .containsExactly("asked to remove node nobody:4002, which is no member: nothing was changed");

@@ -23,8 +23,8 @@ import org.rqlite.store.wait.Polling;
 
 /// Takes members out of the cluster (Ongaro §4), and leadership away from a leader (§3.10): asked for on any node,
 /// done on the leader.
-final class Departures {
-    private static final System.Logger LOG = System.getLogger(Departures.class.getName());
+final class RemovalAndStepDown {
+    private static final System.Logger LOG = System.getLogger(RemovalAndStepDown.class.getName());
     private static final String LAST_VOTER = "need at least one voter in configuration: {[]}"; // as rqlite says it
     private static final Duration CHANGE = Duration.ofSeconds(30);
     private static final Duration HAND_OVER = Duration.ofSeconds(10);
@@ -44,7 +44,7 @@ final class Departures {
     /// @param leader whom it knew then; only members hear of another
     private record Dismissal(Optional<String> leader) {}
 
-    Departures(Self self, RaftNode raft, AddressBook book, PeerClient client, Changes changes) {
+    RemovalAndStepDown(Self self, RaftNode raft, AddressBook book, PeerClient client, Changes changes) {
         this.self = self;
         this.raft = raft;
         this.book = book;

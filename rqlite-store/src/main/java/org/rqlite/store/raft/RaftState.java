@@ -3,8 +3,8 @@ package org.rqlite.store.raft;
 
 import java.util.OptionalLong;
 
-/// How a node stands in its group. Any thread.
-public interface Standing {
+/// A node's state in its Raft group. Any thread may call.
+public interface RaftState {
     /// The term in which this node leads and is ready.
     ///
     /// @return empty if it is not

@@ -6,16 +6,16 @@ import java.util.OptionalLong;
 import java.util.function.Supplier;
 import org.rqlite.engine.log.TermIndex;
 
-/// How this node stands in its group: whether it leads, and whether the leader that it knows can be used. Any thread.
-final class GroupStanding implements Standing {
+/// This node's state in its Raft group: whether it leads, and whether the leader that it knows can be used. Any thread.
+final class LocalRaftState implements RaftState {
     private final Supplier<Optional<Group>> group;
     private final Supplier<TermIndex> applied;
-    private volatile boolean arrived; // has once applied what its log held when it knew a leader first
+    private volatile boolean caughtUp; // has once applied what its log held when it knew a leader first
     private volatile long wanted = Long.MAX_VALUE; // last entry of that, as far as no leader took it back
 
     /// @param group empty while the node is in none
     /// @param applied last entry applied
-    GroupStanding(Supplier<Optional<Group>> group, Supplier<TermIndex> applied) {
+    LocalRaftState(Supplier<Optional<Group>> group, Supplier<TermIndex> applied) {
         this.group = group;
         this.applied = applied;
     }
@@ -57,8 +57,8 @@ final class GroupStanding implements Standing {
 
     private boolean hasBegun(Group here, long term) {
         var newest = applied.get().term() == term;
-        if (!arrived) arrived = newest && hasCaughtUp(here);
-        if (newest || !arrived) return arrived;
+        if (!caughtUp) caughtUp = newest && hasCaughtUp(here);
+        if (newest || !caughtUp) return caughtUp;
         return here.committedEntry().filter(at -> at.term() == term).isPresent();
     }
 
