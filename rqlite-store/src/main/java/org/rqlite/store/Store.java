@@ -4,15 +4,12 @@ package org.rqlite.store;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.AccessDeniedException;
-import java.time.Duration;
 import java.time.InstantSource;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
-import org.rqlite.api.DatabaseException;
 import org.rqlite.api.Diagnostic;
 import org.rqlite.api.DiagnosticSource;
 import org.rqlite.api.Formation;
@@ -32,15 +29,12 @@ import org.rqlite.store.raft.RaftNode;
 /// by whoever opened it; its services then say that they are not open.
 public final class Store implements DiagnosticSource, AutoCloseable {
     private static final System.Logger LOG = System.getLogger(Store.class.getName());
-    private static final Duration STEP_DOWN_TIMEOUT = Duration.ofSeconds(3);
-    private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(10);
 
     private final StoreConfig config;
     private final OpenParts parts;
     private final RunningParts running;
     private final RaftNode node;
-    private final AtomicBoolean closing = new AtomicBoolean();
-    private volatile boolean closed;
+    private final AtomicBoolean closed = new AtomicBoolean();
 
     private Store(StoreConfig config, OpenParts parts, RunningParts running) {
         this.config = config;
@@ -113,7 +107,7 @@ public final class Store implements DiagnosticSource, AutoCloseable {
     ///
     /// @return once the store is closed, what says so
     public Services services() {
-        return closed ? notOpen(running.cluster().self(), () -> "") : running.services();
+        return closed.get() ? notOpen(running.cluster().self(), () -> "") : running.services();
     }
 
     /// What a node answers that has no open store.
@@ -155,46 +149,43 @@ public final class Store implements DiagnosticSource, AutoCloseable {
 
     @Override
     public Diagnostic report() {
-        if (closed) return new StoreReport.Closed().section();
+        if (closed.get()) return new StoreReport.Closed().section();
         return new StoreReport(config, parts, running, running.cluster().leader()).section();
     }
 
-    /// Closes the store: hands leadership over or leaves the cluster as configured, takes no more requests, folds
-    /// the log into the database file, stops. Under three seconds when idle. May be called twice.
+    /// Hands leadership over if [StoreConfig.Ending#stepDown()] is set, this node is the leader, and the cluster has
+    /// another voter. Call it before anything else is stopped, so that running requests finish through the new
+    /// leader. Blocks for one second at most; a failure is only logged.
+    public void stepDownBeforeStop() {
+        stopSteps().stepDown();
+    }
+
+    /// Removes this node from its cluster if [StoreConfig.Ending#leave()] is set. Blocks for up to ten seconds. A
+    /// failure is only logged: unlike in rqlite, it does not prevent a clean stop.
+    public void leaveBeforeStop() {
+        stopSteps().leave();
+    }
+
+    private StopSteps stopSteps() {
+        return new StopSteps(services().cluster(), formation()::stage, config.ending());
+    }
+
+    /// Closes the store without applying further entries or taking a snapshot, as a kill would. For tests of crashes.
+    void crash() {
+        node.abandon();
+        close();
+    }
+
+    /// Closes the store: takes no more requests, takes a snapshot, and stops. It neither hands leadership over nor
+    /// leaves the cluster. Takes under three seconds when idle. May be called twice.
     @Override
     public void close() {
-        if (!closing.compareAndSet(false, true)) return;
-        depart();
-        end();
-    }
-
-    /// Ends as a kill would: hands nothing over, takes no snapshot. For tests of crashes.
-    void crash() {
-        if (!closing.compareAndSet(false, true)) return;
-        node.abandon();
-        end();
-    }
-
-    private void end() {
-        closed = true;
+        if (!closed.compareAndSet(false, true)) return;
         running.close();
         try {
             parts.close();
         } catch (IOException e) {
             LOG.log(Level.WARNING, "the data folder was not closed cleanly", e);
-        }
-    }
-
-    private void depart() {
-        var alone = node.members().isLoneVoter(running.self().id());
-        try {
-            if (config.ending().leave() && !alone && running.self().cluster().isPresent()) {
-                running.forming().remove(running.self().id(), LEAVE_TIMEOUT);
-            } else if (config.ending().stepDown() && !alone && node.isLeader()) {
-                running.forming().stepDown(Optional.empty(), STEP_DOWN_TIMEOUT);
-            }
-        } catch (DatabaseException e) {
-            LOG.log(Level.WARNING, () -> "the node stops without leaving in order: " + e.getMessage());
         }
     }
 
@@ -209,7 +200,7 @@ public final class Store implements DiagnosticSource, AutoCloseable {
             }
             var record = store.node.applied().record();
             if (record.isPresent()) check(record.get(), config);
-            new StoreLevels(store.node, parts.engine(), store.running.rooms(), () -> store.closed)
+            new StoreLevels(store.node, parts.engine(), store.running.rooms(), store.closed::get)
                     .show(around.metrics());
             return store;
         } catch (RuntimeException e) {

@@ -212,7 +212,7 @@ public record StoreConfig(
         }
     }
 
-    /// What the node does for its cluster before it closes.
+    /// What `Store.stepDownBeforeStop()` and `Store.leaveBeforeStop()` do.
     ///
     /// @param stepDown a leader hands leadership over (`-raft-shutdown-stepdown`)
     /// @param leave it has itself removed from the cluster (`-raft-cluster-remove-shutdown`)

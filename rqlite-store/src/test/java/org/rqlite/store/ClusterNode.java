@@ -142,12 +142,16 @@ final class ClusterNode implements AutoCloseable {
         awaitBoot();
     }
 
-    /// Ends the process in order.
+    /// Stops the node in the order in which the server does.
     @Override
     public void close() {
         var mine = store;
         store = null;
-        if (mine != null) mine.close();
+        if (mine != null) {
+            mine.stepDownBeforeStop();
+            mine.leaveBeforeStop();
+            mine.close();
+        }
         awaitBoot();
     }
 

@@ -56,7 +56,7 @@ final class StoreCluster implements AutoCloseable {
         return formed(folder, size, config -> config.with(times));
     }
 
-    private static StoreCluster formed(Path folder, int size, UnaryOperator<StoreConfig> configured) {
+    static StoreCluster formed(Path folder, int size, UnaryOperator<StoreConfig> configured) {
         var cluster = of(folder, size);
         for (var node : cluster.nodes) node.configured = configured;
         try {
