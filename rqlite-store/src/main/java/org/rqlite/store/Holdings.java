@@ -4,15 +4,19 @@ package org.rqlite.store;
 import java.nio.file.Path;
 import org.rqlite.engine.sqlite.SqliteEngine;
 import org.rqlite.store.disk.DatabaseFolder;
+import org.rqlite.store.raft.RaftNode;
+import org.rqlite.store.room.RoomWatch;
 
 /// What this node holds, for whoever decides whether to copy it and where to. Any thread, while the store is open.
 public final class Holdings {
-    private final RunningParts running;
+    private final RaftNode raft;
+    private final RoomWatch rooms;
     private final SqliteEngine engine;
     private final Path data;
 
-    Holdings(RunningParts running, SqliteEngine engine, Path data) {
-        this.running = running;
+    Holdings(RaftNode raft, RoomWatch rooms, SqliteEngine engine, Path data) {
+        this.raft = raft;
+        this.rooms = rooms;
         this.engine = engine;
         this.data = data;
     }
@@ -21,7 +25,7 @@ public final class Holdings {
     ///
     /// @return counted from 1, as rqlite does
     public long index() {
-        return running.raft().applied().at().index() + 1;
+        return raft.applied().at().index() + 1;
     }
 
     /// Whether the database has never had a table.
@@ -42,7 +46,7 @@ public final class Holdings {
     ///
     /// @return bytes; negative if the reserve is touched
     public long spareBytes() {
-        var room = running.rooms().here();
+        var room = rooms.here();
         return room.freeBytes() - room.reserveBytes();
     }
 }

@@ -16,6 +16,7 @@ import org.rqlite.engine.log.RecordCodec;
 import org.rqlite.engine.log.ReplicatedRecord;
 import org.rqlite.engine.log.TermIndex;
 import org.rqlite.store.apply.Applied;
+import org.rqlite.store.apply.AppliedState;
 import org.rqlite.store.disk.DatabaseFolder;
 import org.rqlite.store.disk.LogFolder;
 import org.rqlite.store.disk.Recovered;
@@ -107,9 +108,8 @@ final class LostDatabase {
 
     /// Members as the last snapshot, the log and the founding name them, then whom the command line names.
     private List<String> addresses(Recovered.Lost lost, StoreConfig config) throws IOException {
-        var last = last(lost);
-        var logged = new LoggedRecord(config.dataFolder().resolve("raft"), self::cluster, last);
-        var book = new AddressBook(self::cluster, () -> logged.over(last));
+        var logged = new LoggedRecord(config.dataFolder().resolve("raft"), self::cluster, new AppliedState(last(lost)));
+        var book = new AddressBook(self::cluster, logged::current);
         book.note(self.greeting()); // where this node was before is no other's address
         var founding = FoundingFile.read(config.dataFolder());
         self.cluster()

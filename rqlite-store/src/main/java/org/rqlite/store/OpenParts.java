@@ -11,6 +11,7 @@ import java.util.UUID;
 import java.util.random.RandomGenerator;
 import org.rqlite.engine.log.ConnectionState;
 import org.rqlite.engine.log.RecordCodec;
+import org.rqlite.engine.log.ReplicatedRecord.Member;
 import org.rqlite.engine.log.TermIndex;
 import org.rqlite.engine.sqlite.Checkpoint;
 import org.rqlite.engine.sqlite.EngineConfig;
@@ -28,6 +29,7 @@ import org.rqlite.store.disk.Recovered;
 import org.rqlite.store.founding.EntryState;
 import org.rqlite.store.founding.FoundingFile;
 import org.rqlite.store.founding.FoundingId;
+import org.rqlite.store.membership.Self;
 import org.rqlite.store.raft.ConfigurationFile;
 import org.rqlite.store.raft.RaftConfig;
 import org.rqlite.store.raft.RaftSettings;
@@ -35,11 +37,11 @@ import org.rqlite.store.raft.RaftSettings;
 /// The data folder, locked and brought into the state of its last snapshot, and the engine open on it.
 ///
 /// @param lock held until the store is closed
-/// @param node who this is
+/// @param self this node
 /// @param folder the database folder
 /// @param recovered what the main file holds
 /// @param engine open at that state
-record OpenParts(FolderLock lock, NodeFile node, DatabaseFolder folder, Applied recovered, SqliteEngine engine) {
+record OpenParts(FolderLock lock, Self self, DatabaseFolder folder, Applied recovered, SqliteEngine engine) {
     private static final System.Logger LOG = System.getLogger(OpenParts.class.getName());
     private static final UUID NO_CLUSTER = new UUID(0, 0); // never founded: there is no such folder
 
@@ -62,7 +64,7 @@ record OpenParts(FolderLock lock, NodeFile node, DatabaseFolder folder, Applied 
             var engine = SqliteEngine.open(engineConfig(config, folder), state);
             recovered.record().ifPresent(record -> engine.raise(record.featureLevel()));
             if (recovered.at().index() >= 0) folder.checkInBackground(around.halt());
-            return new OpenParts(lock, node, folder, recovered, engine);
+            return new OpenParts(lock, self(config, node, engine.sqliteVersion()), folder, recovered, engine);
         } catch (IOException | RuntimeException e) {
             lock.close();
             throw e;
@@ -74,6 +76,24 @@ record OpenParts(FolderLock lock, NodeFile node, DatabaseFolder folder, Applied 
         engine.close();
         folder.close();
         lock.close();
+    }
+
+    /// @param sqliteVersion empty while no database is open
+    private static Self self(StoreConfig config, NodeFile node, String sqliteVersion) {
+        var member = new Member(
+                node.nodeId(),
+                node.incarnation(),
+                config.addresses().raftAddress(),
+                config.addresses().apiUrl(),
+                config.forming().voter(),
+                sqliteVersion,
+                System.getProperty("os.name") + "/" + System.getProperty("os.arch"));
+        return new Self(
+                config.dataFolder(),
+                node,
+                member,
+                config.foreignKeys(),
+                config.forming().expect());
     }
 
     private static NodeFile identify(StoreConfig config, RandomGenerator random) throws IOException {
@@ -103,7 +123,7 @@ record OpenParts(FolderLock lock, NodeFile node, DatabaseFolder folder, Applied 
             LOG.log(Level.WARNING, "cut a half-written entry off the log, it was never acknowledged bytes=" + cut);
         var found = folder.recover(log, OpenParts::finishCheckpoint);
         if (found instanceof Recovered.Lost lost) {
-            new LostDatabase(RunningParts.self(config, node, ""), folder, log).replace(lost, config, around);
+            new LostDatabase(self(config, node, ""), folder, log).replace(lost, config, around);
             found = folder.recover(log, OpenParts::finishCheckpoint);
         }
         return switch (found) {

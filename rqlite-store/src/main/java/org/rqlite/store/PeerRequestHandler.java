@@ -19,10 +19,8 @@ import org.rqlite.api.Request;
 import org.rqlite.api.ResultSink;
 import org.rqlite.api.Served;
 import org.rqlite.engine.log.ReplicatedRecord.Member;
-import org.rqlite.store.backup.LocalBackups;
 import org.rqlite.store.disk.DatabaseFolder;
 import org.rqlite.store.disk.HeldSnapshot;
-import org.rqlite.store.load.LocalLoads;
 import org.rqlite.store.membership.AddressBook;
 import org.rqlite.store.membership.ClusterMembership;
 import org.rqlite.store.membership.Self;
@@ -32,11 +30,6 @@ import org.rqlite.store.peer.Greeting;
 import org.rqlite.store.peer.PeerHandler;
 import org.rqlite.store.peer.Question;
 import org.rqlite.store.raft.RaftNode;
-import org.rqlite.store.read.ReadIndex;
-import org.rqlite.store.read.ReadLevels;
-import org.rqlite.store.request.LocalDatabase;
-import org.rqlite.store.room.RoomWatch;
-import org.rqlite.store.room.SortGuard;
 import org.rqlite.store.verify.Verifier;
 
 /// Answers other nodes. The port is open before the store is: until then it says so.
@@ -55,46 +48,18 @@ final class PeerRequestHandler implements PeerHandler {
         this.counters = counters;
     }
 
-    /// What answers once the store is open.
-    ///
-    /// @param raft the consensus layer
-    /// @param levels knows whether this node restores
-    /// @param forming dealings with the cluster
-    /// @param book of addresses
-    /// @param database serves requests here and nowhere else
-    /// @param backups copies the database that is here
-    /// @param loads puts another database in the place of the one that is here
-    /// @param folder of the main file
-    /// @param rooms of this node's disk, and of the voters' while it leads
-    /// @param sorts keeps reads from filling the disk
-    /// @param verifier compares this node's database with the others'
+    /// The parts that answer once the store is open.
     record Open(
             RaftNode raft,
-            ReadIndex readIndex,
-            ReadLevels levels,
-            ClusterMembership forming,
             AddressBook book,
-            LocalDatabase database,
-            LocalBackups backups,
-            LocalLoads loads,
             DatabaseFolder folder,
-            RoomWatch rooms,
-            SortGuard sorts,
+            LocalParts local,
+            ClusterMembership membership,
             Verifier verifier) {}
 
     /// From now on questions are answered.
     void open(Open parts) {
         open = parts;
-    }
-
-    /// Looks after the cluster and the disk; ten times a second, by the node's watch.
-    void look() {
-        var now = open;
-        if (now == null) return;
-        now.forming().look();
-        now.rooms().look();
-        now.sorts().look();
-        now.verifier().look();
     }
 
     @Override
@@ -129,7 +94,7 @@ final class PeerRequestHandler implements PeerHandler {
         counters.asked(question);
         var now = open;
         if (now == null) return new Answer.Refused("store not open");
-        return now.forming().answer(from, question).orElseGet(() -> ofTheLog(now, from, question));
+        return now.membership().answer(from, question).orElseGet(() -> ofTheLog(now, from, question));
     }
 
     @Override
@@ -137,7 +102,7 @@ final class PeerRequestHandler implements PeerHandler {
         counters.asked(request.kind());
         var now = open;
         if (now == null) throw new NotOpenException();
-        return now.database().run(request, results);
+        return now.local().database().run(request, results);
     }
 
     @Override
@@ -145,7 +110,7 @@ final class PeerRequestHandler implements PeerHandler {
         for (var forwarded : requests) counters.asked(forwarded.request().kind());
         var now = open;
         if (now == null) throw new NotOpenException();
-        now.database().start(requests);
+        now.local().database().start(requests);
     }
 
     @Override
@@ -158,9 +123,10 @@ final class PeerRequestHandler implements PeerHandler {
         if (now != null
                 && question instanceof Question.ReadIndex(var cluster)
                 && isIn(now, cluster)
-                && !now.levels().isRestoring()) {
+                && !now.local().levels().isRestoring()) {
             counters.asked(question);
-            return now.readIndex()
+            return now.local()
+                    .readIndex()
                     .readIndex()
                     .handle((index, error) -> readIndexIs(now, from.member().id(), index, error));
         }
@@ -172,7 +138,7 @@ final class PeerRequestHandler implements PeerHandler {
         counters.askedForBackup();
         var now = open;
         if (now == null) throw new NotOpenException();
-        now.backups().backUp(backup, sink);
+        now.local().backups().backUp(backup, sink);
     }
 
     @Override
@@ -180,8 +146,8 @@ final class PeerRequestHandler implements PeerHandler {
         counters.askedForLoad();
         var now = open;
         if (now == null) throw new NotOpenException();
-        now.loads().requireLeader(); // before a large file is taken in vain
-        return now.loads().with(database, now.loads()::load);
+        now.local().loads().requireLeader(); // before a large file is taken in vain
+        return now.local().loads().with(database, now.local().loads()::load);
     }
 
     @Override
@@ -200,13 +166,13 @@ final class PeerRequestHandler implements PeerHandler {
                 new Answer.Meta(
                         leader(now), raft.commitIndex(), raft.applied().at().index(), raft.term(), version);
             case Question.Term(var cluster) -> new Answer.TermIs(isIn(now, cluster), raft.term());
-            case Question.ReadIndex _ when now.levels().isRestoring() -> new Answer.Refused("store not ready");
+            case Question.ReadIndex _ when now.local().levels().isRestoring() -> new Answer.Refused("store not ready");
             case Question.ReadIndex(var cluster) ->
                 isIn(now, cluster)
                         ? readIndex(now, from.member().id())
                         : new Answer.Refused("this node is not in cluster " + cluster);
             case Question.Room _ -> {
-                var here = now.rooms().here();
+                var here = now.local().rooms().here();
                 yield new Answer.RoomIs(here.freeBytes(), here.reserveBytes());
             }
             case Question.OfVerification about -> now.verifier().answer(about);
@@ -238,7 +204,7 @@ final class PeerRequestHandler implements PeerHandler {
 
     private Answer readIndex(Open now, String asker) {
         try {
-            var index = now.readIndex().readIndex(READ_ROUND);
+            var index = now.local().readIndex().readIndex(READ_ROUND);
             now.raft().tellCommit(asker); // its reads wait for it
             return new Answer.ReadIndexIs(index);
         } catch (NotLeaderException | LeaderNotFoundException _) {

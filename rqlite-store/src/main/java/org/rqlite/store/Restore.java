@@ -24,12 +24,12 @@ public final class Restore {
     private final LocalLoads loads;
     private final LeaderQuestion leader;
 
-    Restore(RaftNode node, SqliteEngine engine, ReadLevels levels, LocalLoads loads, LeaderQuestion leader) {
-        this.node = node;
+    Restore(ConsensusParts consensus, LocalParts local, SqliteEngine engine) {
+        this.node = consensus.raft();
         this.engine = engine;
-        this.levels = levels;
-        this.loads = loads;
-        this.leader = leader;
+        this.levels = local.levels();
+        this.loads = local.loads();
+        this.leader = new LeaderQuestion(local.leadership(), consensus.client());
     }
 
     /// What a node is to do.

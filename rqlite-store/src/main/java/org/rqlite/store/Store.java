@@ -40,7 +40,7 @@ public final class Store implements DiagnosticSource, AutoCloseable {
         this.config = config;
         this.parts = parts;
         this.running = running;
-        this.node = running.raft();
+        this.node = running.consensus().raft();
     }
 
     /// Opens the store of one node, its node-to-node port with it.
@@ -123,21 +123,21 @@ public final class Store implements DiagnosticSource, AutoCloseable {
     ///
     /// @return to be used as long as the store is open
     public Formation formation() {
-        return running.forming();
+        return running.membership();
     }
 
     /// The way by which a new cluster gets its first database.
     ///
     /// @return to be used as long as the store is open
     public Restore restore() {
-        return running.restore();
+        return new Restore(running.consensus(), running.local(), parts.engine());
     }
 
     /// What this node holds.
     ///
     /// @return likewise
     public Holdings holdings() {
-        return new Holdings(running, parts.engine(), config.dataFolder());
+        return new Holdings(node, running.local().rooms(), parts.engine(), config.dataFolder());
     }
 
     /// From now on a node without a leader says this, too.
@@ -149,8 +149,11 @@ public final class Store implements DiagnosticSource, AutoCloseable {
 
     @Override
     public Diagnostic report() {
-        if (closed.get()) return new StoreReport.Closed().section();
-        return new StoreReport(config, parts, running, running.cluster().leader()).section();
+        if (closed.get()) return StoreReport.CLOSED;
+        var local = running.local();
+        var leader = running.cluster().leader();
+        return new StoreReport(config, parts.self(), node, parts.engine(), local.rooms(), leader)
+                .section(local.backups().last(), running.verifier().led());
     }
 
     /// Hands leadership over if [StoreConfig.Ending#stepDown()] is set, this node is the leader, and the cluster has
@@ -194,13 +197,13 @@ public final class Store implements DiagnosticSource, AutoCloseable {
         if (recovered.isPresent()) check(recovered.get(), config);
         var store = new Store(config, parts, RunningParts.start(config, parts, around));
         try {
-            var alone = store.node.members().isLoneVoter(store.running.self().id());
-            if (alone && !store.running.forming().awaitRecord()) {
+            var alone = store.node.members().isLoneVoter(parts.self().id());
+            if (alone && !store.running.membership().awaitRecord()) {
                 LOG.log(Level.WARNING, "no leader yet, the cluster's settings are not known");
             }
             var record = store.node.applied().record();
             if (record.isPresent()) check(record.get(), config);
-            new StoreLevels(store.node, parts.engine(), store.running.rooms(), store.closed::get)
+            new StoreLevels(store.node, parts.engine(), store.running.local().rooms(), store.closed::get)
                     .show(around.metrics());
             return store;
         } catch (RuntimeException e) {

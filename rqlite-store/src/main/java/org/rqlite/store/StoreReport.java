@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,48 +15,44 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.rqlite.api.Diagnostic;
 import org.rqlite.api.Peer;
+import org.rqlite.api.Verification;
 import org.rqlite.engine.log.ReplicatedRecord.Member;
+import org.rqlite.engine.sqlite.SqliteEngine;
 import org.rqlite.store.apply.Applied;
+import org.rqlite.store.membership.Self;
+import org.rqlite.store.raft.RaftNode;
 import org.rqlite.store.raft.RaftSettings;
 import org.rqlite.store.raft.RaftView;
 import org.rqlite.store.room.DiskRoom;
+import org.rqlite.store.room.RoomWatch;
 
 /// The `store` section of `/status`: rqlite's keys, as far as they mean something on this engine.
 ///
 /// Indexes are shown as rqlite shows them, counted from 1; so 0 says that there is none.
 ///
-/// @param config as opened
-/// @param parts folder and engine
-/// @param running what runs on it
-/// @param leader as far as known
-record StoreReport(StoreConfig config, OpenParts parts, RunningParts running, Optional<Peer> leader) {
-    /// A store that is not open.
-    record Closed() {
-        Diagnostic.Section section() {
-            return Diagnostic.section(Map.of("open", Diagnostic.of(false)));
-        }
-    }
+/// @param leader as far as it is known
+record StoreReport(
+        StoreConfig config, Self self, RaftNode node, SqliteEngine engine, RoomWatch rooms, Optional<Peer> leader) {
+    /// The section of a store that is not open.
+    static final Diagnostic.Section CLOSED = Diagnostic.section(Map.of("open", Diagnostic.of(false)));
 
-    Diagnostic.Section section() {
-        var node = running.raft();
+    /// @param backup when the last backup of this node ended
+    /// @param verification the last verification that this node led
+    Diagnostic.Section section(Optional<Instant> backup, Optional<Verification.Report> verification) {
         var applied = node.applied();
         var view = node.view();
         var facts = new LinkedHashMap<String, Diagnostic>();
         facts.put("open", Diagnostic.of(true));
-        facts.put("node_id", Diagnostic.of(parts.node().nodeId()));
-        facts.put("incarnation", Diagnostic.of(parts.node().incarnation().toString()));
-        facts.put(
-                "cluster_id",
-                Diagnostic.of(running.self().cluster().map(UUID::toString).orElse("")));
+        facts.put("node_id", Diagnostic.of(self.id()));
+        facts.put("incarnation", Diagnostic.of(self.member().incarnation().toString()));
+        facts.put("cluster_id", Diagnostic.of(self.cluster().map(UUID::toString).orElse("")));
         facts.put("addr", Diagnostic.of(config.addresses().raftAddress()));
         facts.put("dir", Diagnostic.of(config.dataFolder().toAbsolutePath().toString()));
         putSize(facts, "dir_size", size(config.dataFolder()));
-        var disk = running.rooms().here();
+        var disk = rooms.here();
         putSize(facts, "disk_free", disk.freeBytes());
         putSize(facts, "disk_reserve", disk.reserveBytes());
-        facts.put(
-                "disk_low",
-                Diagnostic.of(running.rooms().low().map(DiskRoom::node).orElse("")));
+        facts.put("disk_low", Diagnostic.of(rooms.low().map(DiskRoom::node).orElse("")));
         facts.put("ready", Diagnostic.of(ready(node.isReadyLeader(), applied)));
         facts.put("leader", leaderSection());
         facts.put("nodes", nodes(applied));
@@ -63,8 +60,8 @@ record StoreReport(StoreConfig config, OpenParts parts, RunningParts running, Op
         facts.put("fsm_term", Diagnostic.of(applied.at().term()));
         facts.put("fsm_update_time", Diagnostic.of(applied.when().toString()));
         facts.put("db_applied_index", Diagnostic.of(applied.at().index() + 1));
-        running.local().last().ifPresent(when -> facts.put("last_backup_time", Diagnostic.of(when.toString())));
-        running.verifier().led().ifPresent(report -> facts.put("verification", report.section()));
+        backup.ifPresent(when -> facts.put("last_backup_time", Diagnostic.of(when.toString())));
+        verification.ifPresent(report -> facts.put("verification", report.section()));
         facts.put("apply_timeout", Diagnostic.of(text(config.raft().applyTimeout())));
         facts.put("election_timeout", Diagnostic.of(text(config.raft().electionTimeout())));
         facts.put("heartbeat_timeout", Diagnostic.of(text(config.raft().heartbeatTimeout())));
@@ -76,14 +73,13 @@ record StoreReport(StoreConfig config, OpenParts parts, RunningParts running, Op
         facts.put("snapshot_store", snapshots(view));
         facts.put("db_conf", Diagnostic.section(Map.of("fk_constraints", Diagnostic.of(config.foreignKeys()))));
         facts.put("raft", raft(applied, view));
-        facts.put("sqlite3", parts.engine().report());
+        facts.put("sqlite3", engine.report());
         return Diagnostic.section(facts);
     }
 
     // a follower is as soon as it knows a leader
     private boolean ready(boolean leads, Applied applied) {
-        var self = parts.node().nodeId();
-        var follows = leader.filter(peer -> !peer.id().equals(self)).isPresent();
+        var follows = leader.filter(peer -> !peer.id().equals(self.id())).isPresent();
         return applied.record().isPresent() && (leads || follows);
     }
 
@@ -107,13 +103,13 @@ record StoreReport(StoreConfig config, OpenParts parts, RunningParts running, Op
         facts.put("num_peers", Diagnostic.of(Math.max(0, view.voters().size() - 1)));
         facts.put("last_contact", lastContact(view));
         putSize(facts, "log_size", size(config.dataFolder().resolve("raft")));
-        facts.put("voter", Diagnostic.of(view.voters().contains(parts.node().nodeId())));
+        facts.put("voter", Diagnostic.of(view.voters().contains(self.id())));
         return Diagnostic.section(facts);
     }
 
     /// The one snapshot that a node has is its main file.
     private Diagnostic snapshots(RaftView view) {
-        var folder = parts.engine().databaseFile().resolveSibling("");
+        var folder = engine.databaseFile().resolveSibling("");
         var last = view.snapshot();
         List<Diagnostic> ids =
                 last.index() < 0 ? List.of() : List.of(Diagnostic.of(last.term() + "-" + (last.index() + 1)));
@@ -127,7 +123,7 @@ record StoreReport(StoreConfig config, OpenParts parts, RunningParts running, Op
     private Diagnostic raftConfig() {
         var times = config.raft();
         return Diagnostic.section(Map.of(
-                "LocalID", Diagnostic.of(parts.node().nodeId()),
+                "LocalID", Diagnostic.of(self.id()),
                 "HeartbeatTimeout", Diagnostic.of(times.heartbeatTimeout().toNanos()),
                 "ElectionTimeout", Diagnostic.of(times.electionTimeout().toNanos()),
                 "CommitTimeout", Diagnostic.of(times.commitTimeout().toNanos()),

@@ -36,12 +36,14 @@ import org.rqlite.engine.sqlite.Checkpoint;
 import org.rqlite.engine.sqlite.EngineConfig;
 import org.rqlite.engine.sqlite.SqliteEngine;
 import org.rqlite.store.apply.Applied;
+import org.rqlite.store.apply.AppliedState;
 import org.rqlite.store.apply.SqliteDatabase;
 import org.rqlite.store.disk.DatabaseFolder;
 import org.rqlite.store.disk.FaultPoints;
 import org.rqlite.store.disk.LogFolder;
 import org.rqlite.store.disk.Recovered;
 import org.rqlite.store.propose.Committed;
+import org.rqlite.store.raft.LocalRaftState;
 import org.rqlite.store.raft.NodeService;
 import org.rqlite.store.raft.RaftConfig;
 import org.rqlite.store.raft.RaftCounters;
@@ -96,10 +98,9 @@ final class RaftMember {
             var node = RaftNode.start(
                     new RaftNode.Parts(
                             database,
-                            recovered,
+                            new LocalRaftState(id, new AppliedState(recovered)),
                             InstantSource.system(),
                             new SplittableRandom(),
-                            _ -> {},
                             peers,
                             counters),
                     config(),

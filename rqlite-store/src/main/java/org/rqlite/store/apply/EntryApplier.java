@@ -26,25 +26,29 @@ public final class EntryApplier {
     private final UploadFile uploads;
     private final BatchResults results;
     private final InstantSource clock;
-    private volatile Applied applied;
+    private final AppliedState state;
     private volatile TermIndex clean; // what the main file is known to hold (I3)
     private volatile TermIndex told; // the snapshot that Ratis knows of: earlier than `clean` behind a load
 
-    /// @param start the state that the database folder was recovered to
+    /// @param state starts as what the database was recovered to
     public EntryApplier(
-            AppliedDatabase database, UploadFile uploads, BatchResults results, InstantSource clock, Applied start) {
+            AppliedDatabase database,
+            UploadFile uploads,
+            BatchResults results,
+            InstantSource clock,
+            AppliedState state) {
         this.database = database;
         this.uploads = uploads;
         this.results = results;
         this.clock = clock;
-        this.applied = start;
-        this.clean = start.at();
-        this.told = start.at();
+        this.state = state;
+        this.clean = state.get().at();
+        this.told = clean;
     }
 
     /// The state as of the last group; any thread. A read that begins after this sees all of it (I4).
     public Applied applied() {
-        return applied;
+        return state.get();
     }
 
     /// The last entry in the main file; any thread.
@@ -59,12 +63,12 @@ public final class EntryApplier {
     /// @throws IOException if the disk refuses
     /// @throws RuntimeException if an entry cannot be read or the database is broken: the node must end
     public void apply(List<CommittedEntry> all) throws IOException {
-        var from = applied.at().index();
+        var from = applied().at().index();
         var items = all.getFirst().at().index() > from
                 ? all
                 : all.stream().filter(item -> item.at().index() > from).toList();
         if (items.isEmpty()) return;
-        var group = new Group(applied.record());
+        var group = new Group(applied().record());
         var ends = new int[items.size()]; // where the results of each item end
         for (var i = 0; i < items.size(); i++) {
             var item = items.get(i);
@@ -73,7 +77,7 @@ public final class EntryApplier {
         }
         group.run();
         if (group.clean.isPresent()) clean = group.clean.get();
-        applied = new Applied(items.getLast().at(), group.record, clock.instant());
+        state.publish(new Applied(items.getLast().at(), group.record, clock.instant()));
         handOut(items, ends, group.outcomes);
     }
 
@@ -124,7 +128,7 @@ public final class EntryApplier {
     /// @return the index up to which the log may go (I3); empty if a snapshot cannot be taken now
     /// @throws IOException if the disk refuses
     OptionalLong snapshot() throws IOException {
-        var now = applied;
+        var now = applied();
         if (now.at().equals(clean)) {
             told = clean;
             return clean.index() < 0 ? OptionalLong.empty() : OptionalLong.of(clean.index());
@@ -146,12 +150,12 @@ public final class EntryApplier {
     ///
     /// @throws IOException if the disk refuses
     void replace() throws IOException {
-        var open = applied.record().flatMap(record -> record.upload());
+        var open = applied().record().flatMap(record -> record.upload());
         if (open.isPresent()) uploads.delete(open.get().id()); // no snapshot is taken within an upload
         var installed = database.replace();
         clean = installed.at();
         told = clean;
-        applied = new Applied(installed.at(), installed.record(), clock.instant());
+        state.publish(new Applied(installed.at(), installed.record(), clock.instant()));
     }
 
     /// Reads one entry into the group.

@@ -2,7 +2,6 @@
 package org.rqlite.store.backup;
 
 import java.lang.System.Logger.Level;
-import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.rqlite.api.Backup;
 import org.rqlite.api.BackupSink;
@@ -12,7 +11,6 @@ import org.rqlite.api.OverloadedException;
 import org.rqlite.api.Peer;
 import org.rqlite.store.peer.PeerClient;
 import org.rqlite.store.peer.PeerException;
-import org.rqlite.store.read.Leadership;
 import org.rqlite.store.request.ForwardCounters;
 import org.rqlite.store.request.LeaderSearch;
 
@@ -29,14 +27,12 @@ public final class BackupForwarding implements Backups {
     /// Gets backups for the clients of one node.
     ///
     /// @param here copies this node's database
-    /// @param leadership who leads
+    /// @param search finds the leader
     /// @param client reaches the leader
-    /// @param leaderWait longest wait for a leader that can serve
     /// @param counters of what is forwarded
-    public BackupForwarding(
-            Backups here, Leadership leadership, PeerClient client, Duration leaderWait, ForwardCounters counters) {
+    public BackupForwarding(Backups here, LeaderSearch search, PeerClient client, ForwardCounters counters) {
         this.here = here;
-        this.search = new LeaderSearch(leadership, leaderWait);
+        this.search = search;
         this.client = client;
         this.counters = counters;
     }

@@ -13,7 +13,6 @@ import org.rqlite.api.Peer;
 import org.rqlite.api.Served;
 import org.rqlite.store.peer.PeerClient;
 import org.rqlite.store.peer.PeerException;
-import org.rqlite.store.read.Leadership;
 import org.rqlite.store.request.ForwardCounters;
 import org.rqlite.store.request.LeaderSearch;
 
@@ -27,12 +26,11 @@ public final class LoadForwarding {
 
     /// Sends the loads of one node's clients.
     ///
-    /// @param leadership who leads
+    /// @param search finds the leader
     /// @param client reaches the leader
-    /// @param leaderWait longest wait for a leader that can serve
     /// @param counters of what is forwarded
-    public LoadForwarding(Leadership leadership, PeerClient client, Duration leaderWait, ForwardCounters counters) {
-        this.search = new LeaderSearch(leadership, leaderWait);
+    public LoadForwarding(LeaderSearch search, PeerClient client, ForwardCounters counters) {
+        this.search = search;
         this.client = client;
         this.counters = counters;
     }

@@ -41,7 +41,7 @@ final class GroupServer implements AutoCloseable {
     private final RaftProperties properties;
     private final RaftServer server;
     private final ReentrantLock changing = new ReentrantLock(); // one change of the group at a time
-    private volatile Optional<Group> group = Optional.empty(); // written under `changing`
+    private final LocalRaftState state; // its group is written under `changing`
 
     private GroupServer(RaftConfig config, Parts parts, RaftProperties properties, RaftServer server) {
         this.config = config;
@@ -51,11 +51,13 @@ final class GroupServer implements AutoCloseable {
         this.peerId = RaftPeerId.valueOf(config.nodeId());
         this.properties = properties;
         this.server = server;
+        this.state = parts.state();
     }
 
     /// What the server is built with besides the settings.
     ///
     /// @param self client id of this process
+    /// @param state is told which group the node is in
     /// @param machines gives a new state machine at each call: Ratis cannot start one twice
     /// @param resolver finds other nodes
     /// @param filter guards the port
@@ -65,6 +67,7 @@ final class GroupServer implements AutoCloseable {
     /// @param tls with which other nodes are dialed
     record Parts(
             ClientId self,
+            LocalRaftState state,
             StateMachine.Registry machines,
             PeerResolver resolver,
             RaftCallFilter filter,
@@ -125,7 +128,7 @@ final class GroupServer implements AutoCloseable {
 
     /// The group, if the node is in one; any thread.
     Optional<Group> group() {
-        return group;
+        return state.group();
     }
 
     /// Makes the group with these voters, durably, unless the node is in it already with a configuration (F6).
@@ -134,8 +137,8 @@ final class GroupServer implements AutoCloseable {
         try {
             var id = RaftGroupId.valueOf(cluster);
             refuseOther(id);
-            if (group.isPresent()) {
-                if (!group.get().members().equals(Members.NONE)) return;
+            if (group().isPresent()) {
+                if (!group().get().members().equals(Members.NONE)) return;
                 // the process ended before its configuration came to the disk
                 remove(id, false);
             }
@@ -153,8 +156,8 @@ final class GroupServer implements AutoCloseable {
         try {
             var id = RaftGroupId.valueOf(cluster);
             refuseOther(id);
-            if (group.isPresent()) {
-                if (group.get().isClosed()) reopen(() -> {}); // of a node that was removed
+            if (group().isPresent()) {
+                if (group().get().isClosed()) reopen(() -> {}); // of a node that was removed
                 return;
             }
             RaftSettings.firstElection(properties, false);
@@ -169,9 +172,9 @@ final class GroupServer implements AutoCloseable {
     void delete() throws IOException {
         changing.lock();
         try {
-            if (group.isEmpty()) return;
-            var cluster = group.get().cluster();
-            remove(group.get().id(), true);
+            if (group().isEmpty()) return;
+            var cluster = group().get().cluster();
+            remove(group().get().id(), true);
             new LogFolder(RaftConfig.logFolder(config.folder(), cluster)).deleteGroup();
         } finally {
             changing.unlock();
@@ -198,9 +201,9 @@ final class GroupServer implements AutoCloseable {
     void reopen(Between between) throws IOException {
         changing.lock();
         try {
-            if (group.isEmpty()) return;
-            var id = group.get().id();
-            var alone = group.get().members().isLoneVoter(config.nodeId());
+            if (group().isEmpty()) return;
+            var id = group().get().id();
+            var alone = group().get().members().isLoneVoter(config.nodeId());
             remove(id, false);
             RaftSettings.firstElection(properties, alone);
             between.run();
@@ -217,7 +220,7 @@ final class GroupServer implements AutoCloseable {
         BoundedEnd.of(
                 "the node-to-node port",
                 this::end,
-                () -> group.map(Group::hasClosed).orElse(true),
+                () -> group().map(Group::hasClosed).orElse(true),
                 PORT_MAX);
     }
 
@@ -237,9 +240,9 @@ final class GroupServer implements AutoCloseable {
     }
 
     private void refuseOther(RaftGroupId id) {
-        if (group.isPresent() && !group.get().id().equals(id)) {
+        if (group().isPresent() && !group().get().id().equals(id)) {
             throw new IllegalStateException(
-                    "the node is in cluster " + group.get().cluster() + ", not in " + id.getUuid());
+                    "the node is in cluster " + group().get().cluster() + ", not in " + id.getUuid());
         }
     }
 
@@ -267,11 +270,11 @@ final class GroupServer implements AutoCloseable {
         if (division.getInfo().getLifeCycleState() == LifeCycle.State.EXCEPTION) {
             throw new IOException("the log of " + id + " does not open");
         }
-        group = Optional.of(Group.of(id, division));
+        state.groupIs(Optional.of(Group.of(id, division)));
     }
 
     private void remove(RaftGroupId id, boolean delete) throws IOException {
-        group = Optional.empty(); // so that nobody takes its end for a failure
+        state.groupIs(Optional.empty()); // so that nobody takes its end for a failure
         var reply = server.groupManagement(GroupManagementRequest.newRemove(self, peerId, 0, id, delete, false));
         if (!reply.isSuccess()) throw new IOException("cannot leave the group " + id, reply.getException());
     }

@@ -13,6 +13,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferExce
 import org.rqlite.engine.log.TermIndex;
 import org.rqlite.store.apply.Applied;
 import org.rqlite.store.apply.AppliedDatabase;
+import org.rqlite.store.apply.AppliedState;
 import org.rqlite.store.apply.CommittedEntry;
 import org.rqlite.store.apply.EntryApplier;
 import org.rqlite.store.apply.UploadFile;
@@ -30,8 +31,8 @@ public final class LogReplay {
     private long next;
 
     private LogReplay(AppliedDatabase database, Applied start, Path uploads) {
-        this.applier =
-                new EntryApplier(database, new UploadFile(uploads), (_, _, _) -> {}, InstantSource.system(), start);
+        this.applier = new EntryApplier(
+                database, new UploadFile(uploads), (_, _, _) -> {}, InstantSource.system(), new AppliedState(start));
         this.next = start.at().index() + 1;
     }
 

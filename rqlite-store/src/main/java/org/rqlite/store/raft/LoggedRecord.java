@@ -14,6 +14,7 @@ import org.rqlite.engine.log.EntryFormatException;
 import org.rqlite.engine.log.ReplicatedRecord;
 import org.rqlite.engine.log.UnknownEntryException;
 import org.rqlite.store.apply.Applied;
+import org.rqlite.store.apply.AppliedState;
 import org.rqlite.store.disk.LogFolder;
 import org.rqlite.store.disk.LogTail;
 
@@ -27,6 +28,7 @@ public final class LoggedRecord {
 
     private final Path raft;
     private final Supplier<Optional<UUID>> cluster;
+    private final AppliedState state;
     private volatile Ahead ahead;
 
     private record Ahead(long index, Optional<ReplicatedRecord> record) {}
@@ -35,18 +37,19 @@ public final class LoggedRecord {
     ///
     /// @param raft the folder `DATA/raft`
     /// @param cluster that the node belongs to, now
-    /// @param recovered what its database holds
-    public LoggedRecord(Path raft, Supplier<Optional<UUID>> cluster, Applied recovered) {
+    /// @param state what its database holds
+    public LoggedRecord(Path raft, Supplier<Optional<UUID>> cluster, AppliedState state) {
         this.raft = raft;
         this.cluster = cluster;
-        this.ahead = read(recovered);
+        this.state = state;
+        this.ahead = read(state.get());
     }
 
     /// The record that says where others are.
     ///
-    /// @param applied so far
     /// @return the record behind the last entry of the log that was looked at, or behind the last one applied
-    public Optional<ReplicatedRecord> over(Applied applied) {
+    public Optional<ReplicatedRecord> current() {
+        var applied = state.get();
         var seen = ahead;
         return seen.index > applied.at().index() ? seen.record : applied.record();
     }

@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import org.apache.ratis.protocol.ClientId;
@@ -67,9 +66,10 @@ public final class RaftNode implements AutoCloseable {
         this.halt = halt;
         this.counters = parts.counters();
         this.peerId = RaftPeerId.valueOf(config.nodeId());
-        this.proposer = new Proposer(this::append, this::applied, parts.clock(), parts.random());
+        this.state = parts.state();
+        this.proposer = new Proposer(this::append, state.applied()::get, parts.clock(), parts.random());
         var applier = new EntryApplier(
-                parts.database(), new UploadFile(config.uploads()), proposer, parts.clock(), parts.recovered());
+                parts.database(), new UploadFile(config.uploads()), proposer, parts.clock(), state.applied());
         this.apply = new StateMachine(applier, halt);
         this.catchUp = new FollowerCatchUp(
                 parts.peers().fetcher(),
@@ -81,7 +81,6 @@ public final class RaftNode implements AutoCloseable {
         this.server = serve(parts);
         this.changes = new MembershipChanges(self, peerId);
         this.waits = new IndexWaits(apply, deadlines);
-        this.state = new LocalRaftState(server::group, () -> applied().at());
         this.groups = new GroupWatch(new GroupWatch.Parts(server, config.nodeId(), apply, catchUp, redials, halt));
         this.snapshots = new SnapshotRequests(self, peerId, server, apply, parts.database(), config.trigger());
         this.watch = RaftWatch.start(
@@ -94,26 +93,23 @@ public final class RaftNode implements AutoCloseable {
                         () -> proposer.giveUpAfter(config.times().apply().toNanos()),
                         () -> proposer.expire(System.nanoTime()),
                         snapshots::check,
-                        this::endUnfinished,
-                        () -> parts.housekeeping().accept(this)),
+                        this::endUnfinished),
                 halt);
     }
 
     /// What a node is made of besides its settings.
     ///
     /// @param database where entries are applied
-    /// @param recovered the state of the database
+    /// @param state kept up to date by the node; starts as what the database was recovered to
     /// @param clock stamps requests
     /// @param random seeds requests; used by one thread at a time
-    /// @param housekeeping run ten times a second once the node has started; short
     /// @param peers how other nodes are reached
     /// @param counters of this node
     public record Parts(
             AppliedDatabase database,
-            Applied recovered,
+            LocalRaftState state,
             InstantSource clock,
             RandomGenerator random,
-            Consumer<RaftNode> housekeeping,
             Peers peers,
             RaftCounters counters) {}
 
@@ -144,6 +140,13 @@ public final class RaftNode implements AutoCloseable {
     /// @throws IOException if the log cannot be opened or the port cannot be bound
     public static RaftNode start(Parts parts, RaftConfig config, Halt halt) throws IOException {
         return new RaftNode(parts, config, halt);
+    }
+
+    /// Adds a check that is run ten times a second until the node is closed, after the checks that were added earlier.
+    ///
+    /// @param check must be short; if it throws, the node halts
+    public void watch(Runnable check) {
+        watch.add(check);
     }
 
     /// The group that the node is in.
@@ -259,7 +262,7 @@ public final class RaftNode implements AutoCloseable {
     ///
     /// @return its id; empty while none is known or ready, or this node has started and not caught up
     public Optional<String> servingLeader() {
-        return state.servingLeader(config.nodeId());
+        return state.servingLeader();
     }
 
     /// The highest index known to be committed.
@@ -391,6 +394,7 @@ public final class RaftNode implements AutoCloseable {
             return GroupServer.start(
                     new GroupServer.Parts(
                             self,
+                            state,
                             group -> {
                                 counters.logOpens(config.nodeId(), group);
                                 return new RatisStateMachine(self, apply, catchUp, new RoleEvents(), halt);
@@ -411,11 +415,9 @@ public final class RaftNode implements AutoCloseable {
         }
     }
 
-    /// The folder of the vote, once there is a group; asked by threads of Ratis that start before this
-    /// constructor ends.
+    /// The folder of the vote, once there is a group. Ratis's threads ask for it while the server starts.
     private Optional<VoteFolder> votes() {
-        return Optional.ofNullable(server)
-                .flatMap(GroupServer::group)
+        return state.group()
                 .map(Group::cluster)
                 .or(config::clusterId)
                 .map(cluster -> new VoteFolder(RaftConfig.logFolder(config.folder(), cluster)));

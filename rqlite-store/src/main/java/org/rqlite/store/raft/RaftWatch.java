@@ -3,6 +3,7 @@ package org.rqlite.store.raft;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 import org.rqlite.api.Halt;
 
@@ -10,7 +11,7 @@ import org.rqlite.api.Halt;
 final class RaftWatch implements AutoCloseable {
     private static final Duration TICK = Duration.ofMillis(100);
 
-    private final List<Runnable> checks;
+    private final List<Runnable> checks; // copied on write
     private final Halt halt;
     private final Thread thread;
     private volatile boolean closed;
@@ -23,9 +24,13 @@ final class RaftWatch implements AutoCloseable {
 
     /// Starts the thread.
     static RaftWatch start(List<Runnable> checks, Halt halt) {
-        var watch = new RaftWatch(List.copyOf(checks), halt);
+        var watch = new RaftWatch(new CopyOnWriteArrayList<>(checks), halt);
         watch.thread.start();
         return watch;
+    }
+
+    void add(Runnable check) {
+        checks.add(check);
     }
 
     @Override

@@ -15,7 +15,6 @@ import org.rqlite.api.ResultSink;
 import org.rqlite.api.Served;
 import org.rqlite.store.peer.PeerClient;
 import org.rqlite.store.peer.PeerException;
-import org.rqlite.store.read.Leadership;
 
 /// Serves requests that need the leader: here if this node leads, else at the node that does. Any thread; blocks.
 ///
@@ -32,12 +31,11 @@ public final class Forwarding {
 
     /// Serves requests of one node.
     ///
-    /// @param leadership who leads
+    /// @param search finds the leader
     /// @param client reaches the leader
-    /// @param leaderWait longest wait for a leader that can serve
     /// @param counters of what is forwarded
-    public Forwarding(Leadership leadership, PeerClient client, Duration leaderWait, ForwardCounters counters) {
-        this.search = new LeaderSearch(leadership, leaderWait);
+    public Forwarding(LeaderSearch search, PeerClient client, ForwardCounters counters) {
+        this.search = search;
         this.client = client;
         this.counters = counters;
     }

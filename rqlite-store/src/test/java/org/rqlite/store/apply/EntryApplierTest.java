@@ -346,7 +346,11 @@ class EntryApplierTest {
 
         var again = database.restarted();
         var replayed = new EntryApplier(
-                again, new UploadFile(folder), this::applied, InstantSource.system(), again.recovered());
+                again,
+                new UploadFile(folder),
+                this::applied,
+                InstantSource.system(),
+                new AppliedState(again.recovered()));
         for (var at = Math.max(1, again.snapshot.at().index() + 1); at <= entries.size(); at++) {
             if (again.snapshot.at().index() < 0 && at == 1) {
                 replayed.apply(List.of(encoded(new TermIndex(1, 0), new Entry.Founded(Requests.founding()), 0)));
@@ -359,7 +363,12 @@ class EntryApplierTest {
     }
 
     private EntryApplier applier(ListDatabase over) {
-        return new EntryApplier(over, new UploadFile(folder), this::applied, InstantSource.system(), over.recovered());
+        return new EntryApplier(
+                over,
+                new UploadFile(folder),
+                this::applied,
+                InstantSource.system(),
+                new AppliedState(over.recovered()));
     }
 
     private void applied(long batch, long at, List<?> outcomes) {

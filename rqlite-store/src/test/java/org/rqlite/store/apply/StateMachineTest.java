@@ -36,7 +36,7 @@ class StateMachineTest {
                         new UploadFile(folder),
                         (_, _, _) -> {},
                         InstantSource.system(),
-                        database.recovered()),
+                        new AppliedState(database.recovered())),
                 halts);
         add(0, EntryCodec.encode(new Entry.Founded(Requests.founding())));
     }

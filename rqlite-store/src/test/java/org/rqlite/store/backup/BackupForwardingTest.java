@@ -26,6 +26,7 @@ import org.rqlite.store.read.Leadership;
 import org.rqlite.store.read.Leadership.Role;
 import org.rqlite.store.read.SetLeadership;
 import org.rqlite.store.request.ForwardCounters;
+import org.rqlite.store.request.LeaderSearch;
 import org.rqlite.store.request.OtherNode;
 import org.rqlite.testkit.Ports;
 
@@ -138,7 +139,8 @@ class BackupForwardingTest {
     }
 
     private BackupForwarding forwarding(Backups here, Leadership leadership, Duration wait) {
-        return new BackupForwarding(here, leadership, client, wait, new ForwardCounters(new Metrics()));
+        return new BackupForwarding(
+                here, new LeaderSearch(leadership, wait), client, new ForwardCounters(new Metrics()));
     }
 
     private static Backup backup(boolean fromLeader) {

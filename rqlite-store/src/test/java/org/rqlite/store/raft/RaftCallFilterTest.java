@@ -26,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rqlite.api.metrics.Metrics;
 import org.rqlite.engine.log.Entry;
+import org.rqlite.store.apply.AppliedState;
 import org.rqlite.store.apply.ListDatabase;
 import org.rqlite.store.wait.Polling;
 import org.rqlite.testkit.Ports;
@@ -54,10 +55,9 @@ class RaftCallFilterTest {
         node = RaftNode.start(
                 new RaftNode.Parts(
                         database,
-                        database.recovered(),
+                        new LocalRaftState("n1", new AppliedState(database.recovered())),
                         InstantSource.system(),
                         new SplittableRandom(1),
-                        _ -> {},
                         RaftNode.Peers.NONE,
                         new RaftCounters(new Metrics())),
                 config,

@@ -32,6 +32,7 @@ import org.rqlite.engine.log.EntryCodec;
 import org.rqlite.engine.log.LoggedRequest;
 import org.rqlite.engine.log.RequestResult;
 import org.rqlite.engine.log.TermIndex;
+import org.rqlite.store.apply.AppliedState;
 import org.rqlite.store.apply.ListDatabase;
 import org.rqlite.store.apply.UploadFile;
 import org.rqlite.store.apply.WalWriteback;
@@ -309,10 +310,9 @@ class RaftNodeTest {
     private RaftNode.Parts parts() {
         return new RaftNode.Parts(
                 database,
-                database.recovered(),
+                new LocalRaftState("n1", new AppliedState(database.recovered())),
                 clock,
                 new SplittableRandom(1),
-                _ -> {},
                 RaftNode.Peers.NONE,
                 new RaftCounters(new Metrics()));
     }

@@ -307,8 +307,8 @@ class ForwardingTest {
                                 1,
                                 0),
                         org.rqlite.store.peer.PeerLimits.DEFAULT)) {
-            var forwarding =
-                    new Forwarding(SetLeadership.of(leader), stranger, SHORT, new ForwardCounters(new Metrics()));
+            var forwarding = new Forwarding(
+                    new LeaderSearch(SetLeadership.of(leader), SHORT), stranger, new ForwardCounters(new Metrics()));
 
             assertThatThrownBy(() -> forwarding.run(write(), false, NEVER, results))
                     .isInstanceOf(LeaderNotFoundException.class);
@@ -353,7 +353,7 @@ class ForwardingTest {
     }
 
     private Forwarding forwarding(Leadership leadership, Duration wait) {
-        return new Forwarding(leadership, client, wait, new ForwardCounters(new Metrics()));
+        return new Forwarding(new LeaderSearch(leadership, wait), client, new ForwardCounters(new Metrics()));
     }
 
     private static Forwarding.Here blocking(CountDownLatch begun, CountDownLatch end) {

@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.rqlite.store;
+
+import java.io.IOException;
+import org.rqlite.store.apply.AppliedState;
+import org.rqlite.store.apply.CountedDatabase;
+import org.rqlite.store.apply.DatabaseCounters;
+import org.rqlite.store.apply.SqliteDatabase;
+import org.rqlite.store.disk.DatabaseFolder;
+import org.rqlite.store.membership.AddressBook;
+import org.rqlite.store.membership.Self;
+import org.rqlite.store.peer.PeerClient;
+import org.rqlite.store.peer.PeerLimits;
+import org.rqlite.store.peer.PeerService;
+import org.rqlite.store.raft.LocalRaftState;
+import org.rqlite.store.raft.LoggedRecord;
+import org.rqlite.store.raft.RaftConfig;
+import org.rqlite.store.raft.RaftCounters;
+import org.rqlite.store.raft.RaftNode;
+import org.rqlite.store.snapshot.SnapshotPull;
+import org.rqlite.store.verify.HashedPieces;
+
+/// Ratis and the node-to-node port, with everything that their threads call.
+///
+/// Those threads call back before [RaftNode#start] returns, so all that they use is created first. Only the handler
+/// depends on later parts, and it answers "store not open" until it has them.
+///
+/// @param logged the members as the log names them
+/// @param book the addresses of the other nodes
+/// @param handler answers other nodes
+/// @param pieces the hashes that log entries asked for
+record ConsensusParts(
+        Self self,
+        LoggedRecord logged,
+        AddressBook book,
+        PeerRequestHandler handler,
+        PeerClient client,
+        PeerService service,
+        RaftNode raft,
+        HashedPieces pieces,
+        DatabaseCounters counters,
+        RaftCounters raftCounters) {
+    /// Starts Ratis. The port answers before this returns.
+    ///
+    /// @throws IOException if the log cannot be opened or the port is in use
+    static ConsensusParts start(StoreConfig config, OpenParts parts, Store.Surroundings around) throws IOException {
+        var self = parts.self();
+        var applied = new AppliedState(parts.recovered());
+        var state = new LocalRaftState(self.id(), applied);
+        var logged = new LoggedRecord(config.dataFolder().resolve("raft"), self::cluster, applied);
+        var book = new AddressBook(self::cluster, logged::current);
+        var handler = new PeerRequestHandler(self, config.identity().version(), new PeerCounters(around.metrics()));
+        var client = PeerClient.open(self::greeting, PeerLimits.DEFAULT, around.route(), around.security());
+        var service = PeerService.of(handler, PeerLimits.DEFAULT, around.security());
+        try {
+            var peers = new RaftNode.Peers(
+                    service::install,
+                    id -> book.addressOf(id).map(around.route()),
+                    new SnapshotPull(client, book::addressOf, self::cluster, parts.folder()),
+                    around.security().dialing());
+            var counters = new DatabaseCounters(around.metrics());
+            if (parts.recovered().at().index() >= 0) counters.keptFile();
+            var pieces = new HashedPieces(() -> state.servingLeader().isPresent());
+            var database = new CountedDatabase(new SqliteDatabase(parts.engine(), parts.folder(), pieces), counters);
+            var raftCounters = new RaftCounters(around.metrics());
+            var raft = RaftNode.start(
+                    new RaftNode.Parts(database, state, around.clock(), around.random(), peers, raftCounters),
+                    raftConfig(config, self),
+                    around.halt());
+            raft.watch(() -> {
+                if (logged.look(raft)) raft.addressesChanged();
+            });
+            return new ConsensusParts(
+                    self, logged, book, handler, client, service, raft, pieces, counters, raftCounters);
+        } catch (IOException | RuntimeException e) {
+            service.close();
+            client.close();
+            throw e;
+        }
+    }
+
+    private static RaftConfig raftConfig(StoreConfig config, Self self) {
+        var snapshots = config.snapshots();
+        var times = config.raft();
+        return new RaftConfig(
+                config.dataFolder().resolve("raft"),
+                DatabaseFolder.temporary(config.dataFolder()),
+                self.id(),
+                self.cluster(),
+                config.addresses().bindHost(),
+                config.addresses().bindPort(),
+                new RaftConfig.Times(
+                        times.heartbeatTimeout(), times.electionTimeout(), times.applyTimeout(), times.commitTimeout()),
+                new RaftConfig.Trigger(snapshots.interval(), snapshots.entries(), snapshots.walBytes()));
+    }
+}

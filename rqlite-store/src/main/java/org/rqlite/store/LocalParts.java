@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.rqlite.store;
+
+import java.time.Duration;
+import java.time.InstantSource;
+import org.rqlite.store.backup.LocalBackups;
+import org.rqlite.store.disk.DatabaseFolder;
+import org.rqlite.store.load.LocalLoads;
+import org.rqlite.store.membership.Terms;
+import org.rqlite.store.read.LeaderQuestion;
+import org.rqlite.store.read.Leadership;
+import org.rqlite.store.read.LinearizableRead;
+import org.rqlite.store.read.ReadIndex;
+import org.rqlite.store.read.ReadLevels;
+import org.rqlite.store.read.TermRound;
+import org.rqlite.store.request.LocalDatabase;
+import org.rqlite.store.request.NodeLeadership;
+import org.rqlite.store.room.RoomRules;
+import org.rqlite.store.room.RoomWatch;
+
+/// What serves requests on this node without forwarding them, for its own clients and for other nodes alike.
+///
+/// @param leaderWait the longest wait for a leader
+/// @param rooms the free space on the disks of the voters
+record LocalParts(
+        Leadership leadership,
+        Duration leaderWait,
+        ReadIndex readIndex,
+        ReadLevels levels,
+        RoomWatch rooms,
+        LocalDatabase database,
+        LocalBackups backups,
+        LocalLoads loads) {
+    static LocalParts of(StoreConfig config, OpenParts parts, ConsensusParts consensus, InstantSource clock) {
+        var raft = consensus.raft();
+        var book = consensus.book();
+        var client = consensus.client();
+        var engine = parts.engine();
+        var id = parts.self().id();
+        var data = config.dataFolder();
+
+        var terms = new Terms(client, book, parts.self()::cluster, consensus.logged()::current);
+        var asking = new TermRound.Asking(terms, config.raft().heartbeatTimeout(), raft.deadlines());
+        var readIndex = new ReadIndex(id, raft.state(), asking, consensus.raftCounters());
+        var leadership = new NodeLeadership(raft, book, id);
+        var wait = leaderWait(config.raft());
+        var reads = new LinearizableRead(raft, leadership, readIndex, new LeaderQuestion(leadership, client), wait);
+        var levels =
+                new ReadLevels(raft, id, leadership, reads, config.forming().restores());
+
+        var rooms = new RoomWatch(id, data, config.sqlite().diskReserve(), engine, raft, book, client);
+        var rules = new RoomRules(rooms, engine);
+        var budget = config.sqlite().writeBudget();
+        var database = new LocalDatabase(raft.proposer(), engine, levels, rules, budget, consensus.counters());
+        var backups = new LocalBackups(raft, engine, parts.folder(), levels, data, clock, consensus.counters());
+        var loads = new LocalLoads(raft, levels, rules, DatabaseFolder.temporary(data), id);
+        return new LocalParts(leadership, wait, readIndex, levels, rooms, database, backups, loads);
+    }
+
+    /// The time that it takes to notice the loss of a leader and to elect another, plus one second.
+    private static Duration leaderWait(StoreConfig.Raft times) {
+        var election = times.electionTimeout();
+        return times.heartbeatTimeout().plus(election).plus(election).plusSeconds(1);
+    }
+}
