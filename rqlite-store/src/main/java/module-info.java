@@ -13,6 +13,10 @@ module org.rqlite.store {
 
     // for the server, which opens a store and hands it to the HTTP API
     exports org.rqlite.store;
+    exports org.rqlite.store.wiring;
+    // for commands that open no store, such as `doctor` and `recover`
+    exports org.rqlite.store.inspect;
+    exports org.rqlite.store.recovery;
 
     // for Ratis, which would not start without one
     provides org.apache.ratis.metrics.MetricRegistries with

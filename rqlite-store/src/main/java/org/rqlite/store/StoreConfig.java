@@ -178,7 +178,7 @@ public record StoreConfig(
     /// @param expect nodes that found a cluster together, this one included (`-bootstrap-expect`); 0 for none
     /// @param named node-to-node addresses that the command line names, `host:port`: asked for their database
     ///     should this node's be lost (S11)
-    /// @param restores whether the node serves nothing until its [Restore] has ended
+    /// @param restores whether the node serves nothing until its restore has ended
     public record Forming(boolean voter, int expect, List<String> named, boolean restores) {
         /// A voter that does not wait for others to found with.
         public static final Forming DEFAULT = new Forming(true, 0);

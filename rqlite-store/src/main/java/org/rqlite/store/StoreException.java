@@ -9,7 +9,7 @@ public final class StoreException extends RuntimeException {
     /// Says why.
     ///
     /// @param message fault, then cure; lower case, no full stop
-    StoreException(String message) {
+    public StoreException(String message) {
         super(message);
     }
 
@@ -17,7 +17,7 @@ public final class StoreException extends RuntimeException {
     ///
     /// @param message fault, then cure; lower case, no full stop
     /// @param cause where it was noticed
-    StoreException(String message, Throwable cause) {
+    public StoreException(String message, Throwable cause) {
         super(message, cause);
     }
 }

@@ -1,3 +1,3 @@
 // SPDX-License-Identifier: Apache-2.0
-/// One node's database as other modules see it.
+/// What a store is opened with, and why it may refuse to open. The store itself is in the package `wiring`.
 package org.rqlite.store;

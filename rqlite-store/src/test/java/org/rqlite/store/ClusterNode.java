@@ -26,6 +26,8 @@ import org.rqlite.api.Request;
 import org.rqlite.api.Statement;
 import org.rqlite.api.metrics.Metrics;
 import org.rqlite.security.PeerSecurity;
+import org.rqlite.store.wiring.Crashes;
+import org.rqlite.store.wiring.Store;
 import org.rqlite.testkit.Ports;
 
 /// One node of a [StoreCluster]: a store that is started, killed, moved and wiped, and the loop that brings it into
@@ -138,7 +140,7 @@ final class ClusterNode implements AutoCloseable {
     void crash() {
         var mine = store;
         store = null;
-        if (mine != null) mine.crash();
+        if (mine != null) Crashes.crash(mine);
         awaitBoot();
     }
 

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rqlite.store.wiring.Crashes;
 import org.rqlite.testkit.Eventually;
 
 /// A whole store, real Ratis included, started on folders that a crash or a failing disk left.
@@ -121,7 +122,7 @@ class DamagedFolderTest {
         Eventually.await(() -> !node.halts.isEmpty());
 
         assertThat(node.halts.getFirst()).startsWith("CORRUPT " + file + " fails its checksum");
-        node.store.crash();
+        Crashes.crash(node.store);
         node.halts.clear();
         try (var next = node.start()) {
             assertThat(next.query(COUNT)).endsWith("row 30");

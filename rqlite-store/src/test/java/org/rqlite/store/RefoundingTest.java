@@ -15,6 +15,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rqlite.api.Halt;
+import org.rqlite.store.recovery.PickedFile;
+import org.rqlite.store.recovery.Refounding;
+import org.rqlite.store.wiring.Crashes;
 
 /// A new cluster in an old data folder, from a database file that somebody picked.
 @Tag("full")
@@ -56,7 +59,7 @@ class RefoundingTest {
             node.store.services().cluster().takeSnapshot(TestNode.LONG);
             node.execute("INSERT INTO t VALUES(2)");
             data = folder.resolve("crashed");
-            node.crashed(data).store.crash();
+            Crashes.crash(node.crashed(data).store);
             node.execute("INSERT INTO t VALUES(3)");
         }
 

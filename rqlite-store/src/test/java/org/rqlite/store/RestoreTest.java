@@ -16,6 +16,7 @@ import org.rqlite.api.DatabaseSource;
 import org.rqlite.api.NotReadyException;
 import org.rqlite.api.Readiness;
 import org.rqlite.api.RefusedException;
+import org.rqlite.store.wiring.Restore;
 
 /// The first database of a cluster.
 @Tag("full")

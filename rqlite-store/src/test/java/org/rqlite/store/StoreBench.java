@@ -17,6 +17,7 @@ import org.rqlite.api.ReadPolicy;
 import org.rqlite.api.Readiness;
 import org.rqlite.api.Request;
 import org.rqlite.api.Statement;
+import org.rqlite.store.wiring.Store;
 import org.rqlite.testkit.Eventually;
 import org.rqlite.testkit.Ports;
 

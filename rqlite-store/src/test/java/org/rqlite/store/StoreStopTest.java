@@ -49,7 +49,7 @@ class StoreStopTest {
     @Test
     void theOnlyVoterCanNeitherStepDownNorLeaveAndKeepsServing() {
         try (var node = new TestNode(folder);
-                var log = new TakenLog(StopSteps.class.getName())) {
+                var log = new TakenLog("org.rqlite.store.wiring.StopSteps")) {
             node.configured = config -> config.with(BOTH);
             node.start();
 

@@ -31,6 +31,7 @@ import org.rqlite.api.Request;
 import org.rqlite.api.Statement;
 import org.rqlite.api.metrics.Metrics;
 import org.rqlite.security.PeerSecurity;
+import org.rqlite.store.wiring.Store;
 import org.rqlite.testkit.Eventually;
 import org.rqlite.testkit.Ports;
 

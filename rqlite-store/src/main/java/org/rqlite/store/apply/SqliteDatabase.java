@@ -16,6 +16,7 @@ import org.rqlite.engine.log.ReplicatedRecord;
 import org.rqlite.engine.log.RequestResult;
 import org.rqlite.engine.log.TermIndex;
 import org.rqlite.engine.sqlite.Checkpoint;
+import org.rqlite.engine.sqlite.EngineConfig;
 import org.rqlite.engine.sqlite.SqliteEngine;
 import org.rqlite.store.disk.DatabaseFolder;
 import org.rqlite.store.disk.SnapshotOutcome;
@@ -34,6 +35,15 @@ public final class SqliteDatabase implements AppliedDatabase {
         this.engine = engine;
         this.folder = folder;
         this.checks = checks;
+    }
+
+    /// Moves the WAL beside a database file, such as that of an interrupted snapshot, into the file.
+    public static void finishCheckpoint(Path databaseFile) throws IOException {
+        try (var engine = SqliteEngine.open(EngineConfig.of(databaseFile), ConnectionState.founding(false))) {
+            if (engine.checkpoint() instanceof Checkpoint.Busy) {
+                throw new IOException("another process has " + databaseFile + " open: end it");
+            }
+        }
     }
 
     @Override

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.rqlite.store;
+package org.rqlite.store.wiring;
 
 import java.time.Duration;
 import java.time.InstantSource;
+import org.rqlite.store.StoreConfig;
 import org.rqlite.store.backup.LocalBackups;
 import org.rqlite.store.disk.DatabaseFolder;
 import org.rqlite.store.load.LocalLoads;
@@ -31,7 +32,7 @@ record LocalParts(
         LocalDatabase database,
         LocalBackups backups,
         LocalLoads loads) {
-    static LocalParts of(StoreConfig config, OpenParts parts, ConsensusParts consensus, InstantSource clock) {
+    static LocalParts of(StoreConfig config, StorageParts parts, ConsensusParts consensus, InstantSource clock) {
         var raft = consensus.raft();
         var book = consensus.book();
         var client = consensus.client();

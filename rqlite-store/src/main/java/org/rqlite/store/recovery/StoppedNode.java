@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.rqlite.store;
+package org.rqlite.store.recovery;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -7,7 +7,9 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
 import org.rqlite.engine.log.RecordCodec;
+import org.rqlite.store.StoreException;
 import org.rqlite.store.apply.Applied;
+import org.rqlite.store.apply.SqliteDatabase;
 import org.rqlite.store.backup.WholeCopy;
 import org.rqlite.store.disk.DatabaseFolder;
 import org.rqlite.store.disk.FaultPoints;
@@ -29,7 +31,7 @@ public record StoppedNode(Path dataFolder) implements Refounding.Origin {
         var folder = DatabaseFolder.open(copy, FaultPoints.NONE);
         var raft = dataFolder.resolve("raft");
         var log = new LogFolder(RaftConfig.logFolder(raft, cluster));
-        var start = switch (folder.recover(log, OpenParts::finishCheckpoint)) {
+        var start = switch (folder.recover(log, SqliteDatabase::finishCheckpoint)) {
             case Recovered.Fresh _ -> WholeCopy.NOTHING;
             case Recovered.At(var at, var record) ->
                 new Applied(at, Optional.of(RecordCodec.decode(record.toArray())), Instant.EPOCH);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.rqlite.store;
+package org.rqlite.store.status;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,13 +17,13 @@ import org.rqlite.store.room.RoomWatch;
 /// @param engine the database
 /// @param rooms what the disks have left
 /// @param closed whether there is nothing to be asked any more: all is shown as 0
-record StoreLevels(RaftNode raft, SqliteEngine engine, RoomWatch rooms, BooleanSupplier closed) {
-    void show(Metrics metrics) {
+public record StoreGauges(RaftNode raft, SqliteEngine engine, RoomWatch rooms, BooleanSupplier closed) {
+    public void show(Metrics metrics) {
         show(metrics, "rqlite_raft_leader", "1 if this node leads, else 0.", node -> node.isLeader() ? 1 : 0);
         show(metrics, "rqlite_raft_term", "Current term.", RaftNode::term);
         show(metrics, "rqlite_raft_commit_index", "Last entry known to be committed.", node -> node.commitIndex() + 1);
-        show(metrics, "rqlite_raft_applied_index", "Last entry in the database.", StoreLevels::applied);
-        show(metrics, "rqlite_raft_snapshot_index", "Last entry in the main database file.", StoreLevels::snapshot);
+        show(metrics, "rqlite_raft_applied_index", "Last entry in the database.", StoreGauges::applied);
+        show(metrics, "rqlite_raft_snapshot_index", "Last entry in the main database file.", StoreGauges::snapshot);
         show(
                 metrics,
                 "rqlite_raft_voters",

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.rqlite.store;
+package org.rqlite.store.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -17,6 +17,7 @@ import org.rqlite.api.Peer;
 import org.rqlite.api.Readiness;
 import org.rqlite.api.RefusedException;
 import org.rqlite.api.SnapshotResult;
+import org.rqlite.store.StoreConfig;
 
 class StopStepsTest {
     private static final Peer SELF = new Peer("1", "http://a:4001", "a:4002", true);

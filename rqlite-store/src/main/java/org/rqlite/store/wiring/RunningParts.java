@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.rqlite.store;
+package org.rqlite.store.wiring;
 
 import java.io.IOException;
 import java.util.SplittableRandom;
@@ -7,6 +7,7 @@ import java.util.function.Supplier;
 import org.rqlite.api.Readiness;
 import org.rqlite.api.Services;
 import org.rqlite.engine.log.ReplicatedRecord;
+import org.rqlite.store.StoreConfig;
 import org.rqlite.store.backup.BackupForwarding;
 import org.rqlite.store.load.ClusterLoads;
 import org.rqlite.store.load.LoadForwarding;
@@ -18,6 +19,7 @@ import org.rqlite.store.request.ForwardCounters;
 import org.rqlite.store.request.Forwarding;
 import org.rqlite.store.request.LeaderSearch;
 import org.rqlite.store.room.SortGuard;
+import org.rqlite.store.status.DatabaseProbe;
 import org.rqlite.store.verify.Verifier;
 import org.rqlite.store.verify.VerifyCounters;
 
@@ -36,7 +38,7 @@ record RunningParts(
     /// Starts all parts. If that fails, the consensus layer and the port are closed again.
     ///
     /// @throws IOException if the disk fails or the port is in use
-    static RunningParts start(StoreConfig config, OpenParts parts, Store.Surroundings around) throws IOException {
+    static RunningParts start(StoreConfig config, StorageParts parts, Store.Surroundings around) throws IOException {
         var random = new SplittableRandom(around.random().nextLong()); // first: later the proposer owns that generator
         var consensus = ConsensusParts.start(config, parts, around);
         try {
@@ -63,7 +65,7 @@ record RunningParts(
     /// Creates the services, then lets other nodes and the periodic checks use the parts.
     private static RunningParts serve(
             StoreConfig config,
-            OpenParts parts,
+            StorageParts parts,
             Store.Surroundings around,
             ConsensusParts consensus,
             LocalParts local,
@@ -108,9 +110,9 @@ record RunningParts(
         return new RunningParts(consensus, local, membership, cluster, verifier, services);
     }
 
-    private static Readiness readiness(ReadLevels levels, OpenParts parts) {
+    private static Readiness readiness(ReadLevels levels, StorageParts parts) {
         if (levels.isRestoring()) return new Readiness.StoreNotReady();
-        return new Probe(parts.engine())
+        return new DatabaseProbe(parts.engine())
                 .failure()
                 .<Readiness>map(Readiness.DatabaseNotOk::new)
                 .orElseGet(Readiness.Ready::new);

@@ -11,10 +11,11 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rqlite.security.PeerSecurity;
+import org.rqlite.store.inspect.NodeDescription;
 import org.rqlite.testkit.Ports;
 
 /// Who is behind a node-to-node port.
-class NodeCardTest {
+class NodeDescriptionTest {
     private static final Duration WAIT = Duration.ofSeconds(5);
 
     @TempDir
@@ -25,12 +26,13 @@ class NodeCardTest {
         try (var cluster = StoreCluster.formed(folder, 1)) {
             var node = cluster.node(1);
 
-            var card = NodeCard.ask(node.address(), WAIT, PeerSecurity.none());
+            var card = NodeDescription.ask(node.address(), WAIT, PeerSecurity.none());
 
             assertThat(card.nodeId()).isEqualTo("n1");
             assertThat(card.clusterId()).isEqualTo(node.cluster()).isPresent();
             assertThat(card.incarnation()).isNotEqualTo(new UUID(0, 0));
-            assertThat(NodeCard.ask(node.address(), WAIT, PeerSecurity.none())).isEqualTo(card);
+            assertThat(NodeDescription.ask(node.address(), WAIT, PeerSecurity.none()))
+                    .isEqualTo(card);
             assertThat(StoreCluster.memberIds(node)).containsExactly("n1");
         }
     }
@@ -38,10 +40,10 @@ class NodeCardTest {
     @Test
     void nobodyAndAStrangerTellNothing() throws IOException {
         try (var stranger = new NotANode()) {
-            assertThatThrownBy(() -> NodeCard.ask(stranger.address(), WAIT, PeerSecurity.none()))
+            assertThatThrownBy(() -> NodeDescription.ask(stranger.address(), WAIT, PeerSecurity.none()))
                     .isInstanceOf(IOException.class);
         }
-        assertThatThrownBy(() -> NodeCard.ask("127.0.0.1:" + Ports.free(), WAIT, PeerSecurity.none()))
+        assertThatThrownBy(() -> NodeDescription.ask("127.0.0.1:" + Ports.free(), WAIT, PeerSecurity.none()))
                 .isInstanceOf(IOException.class);
     }
 }

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.rqlite.store;
+package org.rqlite.store.wiring;
 
 import java.io.IOException;
+import org.rqlite.store.StoreConfig;
 import org.rqlite.store.apply.AppliedState;
 import org.rqlite.store.apply.CountedDatabase;
 import org.rqlite.store.apply.DatabaseCounters;
@@ -43,7 +44,7 @@ record ConsensusParts(
     /// Starts Ratis. The port answers before this returns.
     ///
     /// @throws IOException if the log cannot be opened or the port is in use
-    static ConsensusParts start(StoreConfig config, OpenParts parts, Store.Surroundings around) throws IOException {
+    static ConsensusParts start(StoreConfig config, StorageParts parts, Store.Surroundings around) throws IOException {
         var self = parts.self();
         var applied = new AppliedState(parts.recovered());
         var state = new LocalRaftState(self.id(), applied);

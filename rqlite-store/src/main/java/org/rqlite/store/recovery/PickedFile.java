@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.rqlite.store;
+package org.rqlite.store.recovery;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.rqlite.store.StoreException;
+import org.rqlite.store.apply.SqliteDatabase;
 
 /// A database file that a person has picked, with what is still in a journal beside it.
 ///
@@ -21,7 +23,7 @@ public record PickedFile(Path file) implements Refounding.Origin {
         if (journals.isEmpty()) return file;
         var copy = Files.copy(file, scratch.resolve("picked.sqlite"));
         for (var journal : journals) Files.copy(beside(journal), scratch.resolve("picked.sqlite" + journal));
-        OpenParts.finishCheckpoint(copy);
+        SqliteDatabase.finishCheckpoint(copy);
         return copy;
     }
 

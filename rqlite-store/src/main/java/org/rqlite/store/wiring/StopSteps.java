@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.rqlite.store;
+package org.rqlite.store.wiring;
 
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import org.rqlite.api.Cluster;
 import org.rqlite.api.DatabaseException;
 import org.rqlite.api.Formation.Stage;
+import org.rqlite.store.StoreConfig;
 
 /// What a node does for its cluster before it stops: see [Store#stepDownBeforeStop()] and [Store#leaveBeforeStop()].
 ///

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.rqlite.store;
+package org.rqlite.store.inspect;
 
 import java.io.IOException;
 import java.nio.file.Path;

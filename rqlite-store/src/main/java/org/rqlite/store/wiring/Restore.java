@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.rqlite.store;
+package org.rqlite.store.wiring;
 
 import java.time.Duration;
 import org.rqlite.api.DatabaseException;
@@ -13,7 +13,7 @@ import org.rqlite.store.read.ReadLevels;
 
 /// Gives a new cluster its first database, never in the place of anything that was written (S15).
 ///
-/// A store that is opened for it ([StoreConfig.Forming#restores()]) is not ready, and serves nothing as leader, until
+/// A store that is opened for it (`StoreConfig.Forming.restores`) is not ready, and serves nothing as leader, until
 /// [#end()]. For one thread.
 public final class Restore {
     private static final Duration ANSWER_MAX = Duration.ofSeconds(2);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.rqlite.store;
+package org.rqlite.store.inspect;
 
 import java.io.IOException;
 import java.net.ProtocolException;
@@ -22,7 +22,7 @@ import org.rqlite.store.peer.Question;
 /// @param incarnation made with its data folder
 /// @param clusterId its cluster; empty if it is in none
 /// @param apiUrl where clients reach it
-public record NodeCard(String nodeId, UUID incarnation, Optional<UUID> clusterId, String apiUrl) {
+public record NodeDescription(String nodeId, UUID incarnation, Optional<UUID> clusterId, String apiUrl) {
     /// Asks a node, in the name of nobody: it changes nothing there.
     ///
     /// @param address `host:port`
@@ -30,11 +30,12 @@ public record NodeCard(String nodeId, UUID incarnation, Optional<UUID> clusterId
     /// @param security how to get in
     /// @throws ProtocolException if what is there is no node, or the handshake of TLS fails; it says why
     /// @throws IOException if nobody answers, or a node of another release
-    public static NodeCard ask(String address, Duration timeout, PeerSecurity security) throws IOException {
-        try (var client = PeerClient.open(NodeCard::stranger, PeerLimits.DEFAULT, UnaryOperator.identity(), security)) {
+    public static NodeDescription ask(String address, Duration timeout, PeerSecurity security) throws IOException {
+        try (var client =
+                PeerClient.open(NodeDescription::stranger, PeerLimits.DEFAULT, UnaryOperator.identity(), security)) {
             var from = client.ask(address, new Question.Meta(), timeout).from();
             var member = from.member();
-            return new NodeCard(member.id(), member.incarnation(), from.cluster(), member.apiUrl());
+            return new NodeDescription(member.id(), member.incarnation(), from.cluster(), member.apiUrl());
         } catch (PeerException e) {
             throw e.kind() == PeerException.Kind.NOT_A_NODE ? new ProtocolException(e.getMessage()) : e;
         }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.rqlite.store;
+package org.rqlite.store.status;
 
 import java.time.Duration;
 import java.util.List;
@@ -16,7 +16,7 @@ import org.rqlite.api.Statement;
 import org.rqlite.engine.sqlite.SqliteEngine;
 
 /// Asks the database the simplest question, to see whether it answers.
-final class Probe implements ResultSink {
+public final class DatabaseProbe implements ResultSink {
     private static final Request QUESTION = new Request(
             Request.Kind.QUERY,
             List.of(Statement.of("SELECT 1")),
@@ -28,12 +28,12 @@ final class Probe implements ResultSink {
     private final SqliteEngine engine;
     private volatile @Nullable String failure;
 
-    Probe(SqliteEngine engine) {
+    public DatabaseProbe(SqliteEngine engine) {
         this.engine = engine;
     }
 
     /// Why there was no answer; empty if there was one.
-    Optional<String> failure() {
+    public Optional<String> failure() {
         try {
             engine.query(QUESTION, this);
             return Optional.ofNullable(failure);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.rqlite.store;
+package org.rqlite.store.wiring;
 
 import java.io.IOException;
 import java.time.Duration;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.rqlite.store;
+package org.rqlite.store.wiring;
 
 import java.io.IOException;
 import java.lang.System.Logger.Level;
@@ -15,6 +15,8 @@ import org.rqlite.engine.log.EntryFormatException;
 import org.rqlite.engine.log.RecordCodec;
 import org.rqlite.engine.log.ReplicatedRecord;
 import org.rqlite.engine.log.TermIndex;
+import org.rqlite.store.StoreConfig;
+import org.rqlite.store.StoreException;
 import org.rqlite.store.apply.Applied;
 import org.rqlite.store.apply.AppliedState;
 import org.rqlite.store.disk.DatabaseFolder;

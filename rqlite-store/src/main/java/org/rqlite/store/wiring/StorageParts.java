@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.rqlite.store;
+package org.rqlite.store.wiring;
 
 import java.io.IOException;
 import java.lang.System.Logger.Level;
@@ -13,10 +13,12 @@ import org.rqlite.engine.log.ConnectionState;
 import org.rqlite.engine.log.RecordCodec;
 import org.rqlite.engine.log.ReplicatedRecord.Member;
 import org.rqlite.engine.log.TermIndex;
-import org.rqlite.engine.sqlite.Checkpoint;
 import org.rqlite.engine.sqlite.EngineConfig;
 import org.rqlite.engine.sqlite.SqliteEngine;
+import org.rqlite.store.StoreConfig;
+import org.rqlite.store.StoreException;
 import org.rqlite.store.apply.Applied;
+import org.rqlite.store.apply.SqliteDatabase;
 import org.rqlite.store.disk.DatabaseFolder;
 import org.rqlite.store.disk.FaultPoints;
 import org.rqlite.store.disk.FolderExchange;
@@ -41,13 +43,13 @@ import org.rqlite.store.raft.RaftSettings;
 /// @param folder the database folder
 /// @param recovered what the main file holds
 /// @param engine open at that state
-record OpenParts(FolderLock lock, Self self, DatabaseFolder folder, Applied recovered, SqliteEngine engine) {
-    private static final System.Logger LOG = System.getLogger(OpenParts.class.getName());
+record StorageParts(FolderLock lock, Self self, DatabaseFolder folder, Applied recovered, SqliteEngine engine) {
+    private static final System.Logger LOG = System.getLogger(StorageParts.class.getName());
     private static final UUID NO_CLUSTER = new UUID(0, 0); // never founded: there is no such folder
 
     /// @throws org.rqlite.store.disk.DataFolderException if the node must not start on this folder
     /// @throws StoreException likewise
-    static OpenParts open(StoreConfig config, Store.Surroundings around) throws IOException {
+    static StorageParts open(StoreConfig config, Store.Surroundings around) throws IOException {
         var data = config.dataFolder();
         Files.createDirectories(data);
         var lock = FolderLock.take(data);
@@ -64,7 +66,7 @@ record OpenParts(FolderLock lock, Self self, DatabaseFolder folder, Applied reco
             var engine = SqliteEngine.open(engineConfig(config, folder), state);
             recovered.record().ifPresent(record -> engine.raise(record.featureLevel()));
             if (recovered.at().index() >= 0) folder.checkInBackground(around.halt());
-            return new OpenParts(lock, self(config, node, engine.sqliteVersion()), folder, recovered, engine);
+            return new StorageParts(lock, self(config, node, engine.sqliteVersion()), folder, recovered, engine);
         } catch (IOException | RuntimeException e) {
             lock.close();
             throw e;
@@ -121,10 +123,10 @@ record OpenParts(FolderLock lock, Self self, DatabaseFolder folder, Applied reco
         var cut = LogTail.cutTorn(log, RaftSettings.RECORD_BYTES_MAX);
         if (cut > 0)
             LOG.log(Level.WARNING, "cut a half-written entry off the log, it was never acknowledged bytes=" + cut);
-        var found = folder.recover(log, OpenParts::finishCheckpoint);
+        var found = folder.recover(log, SqliteDatabase::finishCheckpoint);
         if (found instanceof Recovered.Lost lost) {
             new LostDatabase(self(config, node, ""), folder, log).replace(lost, config, around);
-            found = folder.recover(log, OpenParts::finishCheckpoint);
+            found = folder.recover(log, SqliteDatabase::finishCheckpoint);
         }
         return switch (found) {
             case Recovered.Fresh _ -> {
@@ -148,15 +150,6 @@ record OpenParts(FolderLock lock, Self self, DatabaseFolder folder, Applied reco
             }
             case Recovered.Lost lost -> throw new StoreException(lost.message());
         };
-    }
-
-    /// Moves the WAL beside a database file, such as that of an interrupted snapshot, into the file.
-    static void finishCheckpoint(Path databaseFile) throws IOException {
-        try (var engine = SqliteEngine.open(EngineConfig.of(databaseFile), ConnectionState.founding(false))) {
-            if (engine.checkpoint() instanceof Checkpoint.Busy) {
-                throw new IOException("another process has " + databaseFile + " open: end it");
-            }
-        }
     }
 
     /// Ratis would start every group that it finds (I6).

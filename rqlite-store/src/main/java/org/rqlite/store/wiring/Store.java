@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.rqlite.store;
+package org.rqlite.store.wiring;
 
 import java.io.IOException;
 import java.lang.System.Logger.Level;
@@ -20,8 +20,12 @@ import org.rqlite.api.metrics.Metrics;
 import org.rqlite.engine.log.ReplicatedRecord;
 import org.rqlite.engine.sqlite.BrokenDatabaseException;
 import org.rqlite.security.PeerSecurity;
+import org.rqlite.store.StoreConfig;
+import org.rqlite.store.StoreException;
 import org.rqlite.store.disk.DataFolderException;
 import org.rqlite.store.raft.RaftNode;
+import org.rqlite.store.status.StoreGauges;
+import org.rqlite.store.status.StoreReport;
 
 /// One node's data: a SQLite database that changes only through a replicated log.
 ///
@@ -31,12 +35,12 @@ public final class Store implements DiagnosticSource, AutoCloseable {
     private static final System.Logger LOG = System.getLogger(Store.class.getName());
 
     private final StoreConfig config;
-    private final OpenParts parts;
+    private final StorageParts parts;
     private final RunningParts running;
     private final RaftNode node;
     private final AtomicBoolean closed = new AtomicBoolean();
 
-    private Store(StoreConfig config, OpenParts parts, RunningParts running) {
+    private Store(StoreConfig config, StorageParts parts, RunningParts running) {
         this.config = config;
         this.parts = parts;
         this.running = running;
@@ -88,7 +92,7 @@ public final class Store implements DiagnosticSource, AutoCloseable {
     /// @throws StoreException as above
     public static Store open(StoreConfig config, Surroundings around) {
         try {
-            var parts = OpenParts.open(config, around);
+            var parts = StorageParts.open(config, around);
             try {
                 return start(config, parts, around);
             } catch (IOException | RuntimeException e) {
@@ -116,7 +120,7 @@ public final class Store implements DiagnosticSource, AutoCloseable {
     /// @param opening what the opening waits for; empty if nothing is to be said
     /// @return knows this node, and nothing else
     public static Services notOpen(Peer self, Supplier<String> opening) {
-        return new ClosedStore(self, opening).services();
+        return new ClosedServices(self, opening).services();
     }
 
     /// The node's way into a cluster.
@@ -192,7 +196,7 @@ public final class Store implements DiagnosticSource, AutoCloseable {
         }
     }
 
-    private static Store start(StoreConfig config, OpenParts parts, Surroundings around) throws IOException {
+    private static Store start(StoreConfig config, StorageParts parts, Surroundings around) throws IOException {
         var recovered = parts.recovered().record();
         if (recovered.isPresent()) check(recovered.get(), config);
         var store = new Store(config, parts, RunningParts.start(config, parts, around));
@@ -203,7 +207,7 @@ public final class Store implements DiagnosticSource, AutoCloseable {
             }
             var record = store.node.applied().record();
             if (record.isPresent()) check(record.get(), config);
-            new StoreLevels(store.node, parts.engine(), store.running.local().rooms(), store.closed::get)
+            new StoreGauges(store.node, parts.engine(), store.running.local().rooms(), store.closed::get)
                     .show(around.metrics());
             return store;
         } catch (RuntimeException e) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.rqlite.store;
+package org.rqlite.store.wiring;
 
 import java.time.Duration;
 import java.util.List;
@@ -27,7 +27,7 @@ import org.rqlite.api.Verification;
 ///
 /// @param self this node, as far as known before its folder is read
 /// @param opening what the opening waits for; empty if nothing is to be said
-record ClosedStore(Peer self, Supplier<String> opening) implements Database, Backups, Loads, Cluster, Verification {
+record ClosedServices(Peer self, Supplier<String> opening) implements Database, Backups, Loads, Cluster, Verification {
     Services services() {
         return new Services(this, this, this, this, this);
     }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.rqlite.store;
+package org.rqlite.store.status;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,6 +18,7 @@ import org.rqlite.api.Peer;
 import org.rqlite.api.Verification;
 import org.rqlite.engine.log.ReplicatedRecord.Member;
 import org.rqlite.engine.sqlite.SqliteEngine;
+import org.rqlite.store.StoreConfig;
 import org.rqlite.store.apply.Applied;
 import org.rqlite.store.membership.Self;
 import org.rqlite.store.raft.RaftNode;
@@ -31,14 +32,16 @@ import org.rqlite.store.room.RoomWatch;
 /// Indexes are shown as rqlite shows them, counted from 1; so 0 says that there is none.
 ///
 /// @param leader as far as it is known
-record StoreReport(
+public record StoreReport(
         StoreConfig config, Self self, RaftNode node, SqliteEngine engine, RoomWatch rooms, Optional<Peer> leader) {
     /// The section of a store that is not open.
-    static final Diagnostic.Section CLOSED = Diagnostic.section(Map.of("open", Diagnostic.of(false)));
+    public static final Diagnostic.Section CLOSED = Diagnostic.section(Map.of("open", Diagnostic.of(false)));
 
+    /// Builds the section.
+    ///
     /// @param backup when the last backup of this node ended
     /// @param verification the last verification that this node led
-    Diagnostic.Section section(Optional<Instant> backup, Optional<Verification.Report> verification) {
+    public Diagnostic.Section section(Optional<Instant> backup, Optional<Verification.Report> verification) {
         var applied = node.applied();
         var view = node.view();
         var facts = new LinkedHashMap<String, Diagnostic>();

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.rqlite.store;
+package org.rqlite.store.recovery;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,11 +16,14 @@ import org.rqlite.api.Halt;
 import org.rqlite.engine.log.RecordCodec;
 import org.rqlite.engine.log.ReplicatedRecord;
 import org.rqlite.engine.sqlite.BrokenDatabaseException;
+import org.rqlite.store.StoreConfig;
+import org.rqlite.store.StoreException;
 import org.rqlite.store.disk.DataFolderException;
 import org.rqlite.store.disk.DatabaseFolder;
 import org.rqlite.store.disk.FolderExchange;
 import org.rqlite.store.disk.FolderLock;
 import org.rqlite.store.disk.NodeFile;
+import org.rqlite.store.wiring.Store;
 
 /// Makes a data folder the only node of a new cluster that begins with a given database: the way on when a database is
 /// lost here and no other member has it. What the folder held is kept in it.
