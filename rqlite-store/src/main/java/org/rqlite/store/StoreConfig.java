@@ -56,87 +56,6 @@ public record StoreConfig(
                 VERIFY_INTERVAL);
     }
 
-    /// The same but for the node's identity.
-    ///
-    /// @param other in its place
-    /// @return a changed copy
-    public StoreConfig with(Identity other) {
-        return new StoreConfig(
-                dataFolder, other, addresses, foreignKeys, forming, ending, raft, snapshots, sqlite, verifyInterval);
-    }
-
-    /// The same but for foreign keys.
-    ///
-    /// @param on in its place
-    /// @return a changed copy
-    public StoreConfig withForeignKeys(boolean on) {
-        return new StoreConfig(
-                dataFolder, identity, addresses, on, forming, ending, raft, snapshots, sqlite, verifyInterval);
-    }
-
-    /// The same but for how the node gets into a cluster.
-    ///
-    /// @param other in its place
-    /// @return a changed copy
-    public StoreConfig with(Forming other) {
-        return new StoreConfig(
-                dataFolder, identity, addresses, foreignKeys, other, ending, raft, snapshots, sqlite, verifyInterval);
-    }
-
-    /// The same but for what the node does before it closes.
-    ///
-    /// @param other in its place
-    /// @return a changed copy
-    public StoreConfig with(Ending other) {
-        return new StoreConfig(
-                dataFolder, identity, addresses, foreignKeys, forming, other, raft, snapshots, sqlite, verifyInterval);
-    }
-
-    /// The same but for the times of the consensus layer.
-    ///
-    /// @param other in its place
-    /// @return a changed copy
-    public StoreConfig with(Raft other) {
-        return new StoreConfig(
-                dataFolder,
-                identity,
-                addresses,
-                foreignKeys,
-                forming,
-                ending,
-                other,
-                snapshots,
-                sqlite,
-                verifyInterval);
-    }
-
-    /// The same but for when snapshots are taken.
-    ///
-    /// @param other in its place
-    /// @return a changed copy
-    public StoreConfig with(Snapshots other) {
-        return new StoreConfig(
-                dataFolder, identity, addresses, foreignKeys, forming, ending, raft, other, sqlite, verifyInterval);
-    }
-
-    /// The same but for the limits of the database engine.
-    ///
-    /// @param other in its place
-    /// @return a changed copy
-    public StoreConfig with(Sqlite other) {
-        return new StoreConfig(
-                dataFolder, identity, addresses, foreignKeys, forming, ending, raft, snapshots, other, verifyInterval);
-    }
-
-    /// The same but for how often databases are compared.
-    ///
-    /// @param interval in its place
-    /// @return a changed copy
-    public StoreConfig withVerifyInterval(Duration interval) {
-        return new StoreConfig(
-                dataFolder, identity, addresses, foreignKeys, forming, ending, raft, snapshots, sqlite, interval);
-    }
-
     /// Who the node is.
     ///
     /// @param nodeId unique in the cluster, never changed; empty for the one on disk or else the advertised
@@ -181,7 +100,7 @@ public record StoreConfig(
     /// @param restores whether the node serves nothing until its restore has ended
     public record Forming(boolean voter, int expect, List<String> named, boolean restores) {
         /// A voter that does not wait for others to found with.
-        public static final Forming DEFAULT = new Forming(true, 0);
+        public static final Forming DEFAULT = new Forming(true, 0, List.of());
 
         /// Checks the bounds.
         public Forming {
@@ -201,14 +120,6 @@ public record StoreConfig(
         /// @param named likewise
         public Forming(boolean voter, int expect, List<String> named) {
             this(voter, expect, named, false);
-        }
-
-        /// With nobody named.
-        ///
-        /// @param voter whether it votes
-        /// @param expect nodes that found a cluster together
-        public Forming(boolean voter, int expect) {
-            this(voter, expect, List.of());
         }
     }
 
@@ -274,7 +185,11 @@ public record StoreConfig(
 
         /// Two readers a processor, at least 4; 128 MB; mapped; ten minutes.
         public static final Sqlite DEFAULT = new Sqlite(
-                Math.max(4, 2 * Runtime.getRuntime().availableProcessors()), 128 << 20, true, Duration.ofMinutes(10));
+                Math.max(4, 2 * Runtime.getRuntime().availableProcessors()),
+                128 << 20,
+                true,
+                Duration.ofMinutes(10),
+                DISK_RESERVE);
 
         /// Checks the bounds.
         public Sqlite {
@@ -284,16 +199,6 @@ public record StoreConfig(
             positive("db-write-budget", writeBudget);
             if (diskReserve < 0)
                 throw new IllegalArgumentException("disk-reserve must not be negative: " + diskReserve);
-        }
-
-        /// With the usual reserve.
-        ///
-        /// @param readers read-only connections
-        /// @param lengthMax largest text, BLOB or row in bytes
-        /// @param mmap whether readers map the database file into memory
-        /// @param writeBudget time whose worth of steps a write may take
-        public Sqlite(int readers, int lengthMax, boolean mmap, Duration writeBudget) {
-            this(readers, lengthMax, mmap, writeBudget, DISK_RESERVE);
         }
     }
 

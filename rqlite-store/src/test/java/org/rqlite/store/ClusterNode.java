@@ -41,7 +41,7 @@ final class ClusterNode implements AutoCloseable {
     final List<String> openings = new CopyOnWriteArrayList<>();
     final List<String> halts = new CopyOnWriteArrayList<>();
     final List<String> refusals = new CopyOnWriteArrayList<>();
-    UnaryOperator<StoreConfig> configured = config -> config;
+    UnaryOperator<TestConfig> configured = config -> config;
     private final UnaryOperator<String> route;
     private volatile int port;
     private volatile @Nullable Store store;
@@ -79,15 +79,16 @@ final class ClusterNode implements AutoCloseable {
     /// Opens the store; it does nothing by itself.
     ClusterNode open() {
         var addresses = new StoreConfig.Addresses("127.0.0.1", port, address(), "http://" + id);
-        var config = StoreConfig.of(folder, addresses)
+        var config = new TestConfig(folder, addresses)
                 .with(new StoreConfig.Identity(Optional.of(id), "v0.1.0"))
                 .with(new StoreConfig.Raft(
                         Duration.ofMillis(500), Duration.ofMillis(500), Duration.ofSeconds(10), Duration.ofMillis(50)))
                 .with(new StoreConfig.Snapshots(Duration.ofMillis(200), 1_000_000, 1 << 30))
-                .with(new StoreConfig.Sqlite(2, 100_000_000, true, Duration.ofMinutes(1)));
+                .with(new StoreConfig.Sqlite(
+                        2, 100_000_000, true, Duration.ofMinutes(1), StoreConfig.Sqlite.DISK_RESERVE));
         metrics = new Metrics();
         store = Store.open(
-                configured.apply(config),
+                configured.apply(config).build(),
                 new Store.Surroundings(
                         (reason, message, cause) -> halts.add(reason + " " + message + " " + cause),
                         InstantSource.system(),

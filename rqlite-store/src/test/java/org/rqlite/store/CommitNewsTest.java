@@ -8,7 +8,6 @@ import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.rqlite.store.raft.RaftConfig;
 import org.rqlite.store.wait.Polling;
 
 /// How followers learn what is committed when no further entry follows. A heartbeat would tell them after many
@@ -60,7 +59,7 @@ class CommitNewsTest {
 
     private RaftCluster cluster(Duration commit) {
         var cluster = new RaftCluster(folder);
-        cluster.times = new RaftConfig.Times(LATE, LATE, Duration.ofMinutes(1), commit);
+        cluster.times = new StoreConfig.Raft(LATE, LATE, Duration.ofMinutes(1), commit);
         return cluster.founded(3);
     }
 

@@ -11,7 +11,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rqlite.api.DatabaseException;
 import org.rqlite.api.NodeReport;
-import org.rqlite.store.raft.RaftConfig;
 
 /// Connections between nodes that are slow, or lead to another node than was meant.
 @Tag("full")
@@ -79,7 +78,7 @@ class ConnectionsTest {
 
     private RaftCluster started(int nodes) {
         var cluster = new RaftCluster(folder);
-        cluster.times = new RaftConfig.Times(PATIENT, PATIENT, Duration.ofSeconds(10), Duration.ofMillis(50));
+        cluster.times = new StoreConfig.Raft(PATIENT, PATIENT, Duration.ofSeconds(10), Duration.ofMillis(50));
         cluster.electionMax = StoreCluster.LONG; // each split vote costs up to eight seconds
         for (var i = 1; i <= nodes; i++) cluster.member("n" + i).start();
         return cluster;

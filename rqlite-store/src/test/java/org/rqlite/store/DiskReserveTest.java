@@ -24,7 +24,7 @@ import org.rqlite.testkit.Eventually;
 /// A node that keeps more of its disk in reserve than there is.
 @Tag("full")
 class DiskReserveTest {
-    static final UnaryOperator<StoreConfig> ALL_OF_IT = config ->
+    static final UnaryOperator<TestConfig> ALL_OF_IT = config ->
             config.with(new StoreConfig.Sqlite(2, 100_000_000, true, Duration.ofMinutes(10), Long.MAX_VALUE / 2));
 
     @TempDir

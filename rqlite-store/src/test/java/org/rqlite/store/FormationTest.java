@@ -39,7 +39,7 @@ class FormationTest {
     void theLastNodeThatIsHeardOfStartsTheFoundingByItself() {
         try (var cluster = StoreCluster.of(folder, 3)) {
             for (var node : cluster.nodes()) {
-                node.configured = config -> config.with(new StoreConfig.Forming(true, 3));
+                node.configured = config -> config.with(new StoreConfig.Forming(true, 3, List.of()));
                 node.open();
             }
 
@@ -57,7 +57,7 @@ class FormationTest {
         try (var cluster = StoreCluster.formed(folder, 3)) {
             cluster.awaitLeader().execute("CREATE TABLE t(x)");
             var fourth = cluster.add();
-            fourth.configured = config -> config.with(new StoreConfig.Forming(true, 3));
+            fourth.configured = config -> config.with(new StoreConfig.Forming(true, 3, List.of()));
             fourth.boot(cluster.addresses());
 
             cluster.awaitMembers(4);
@@ -88,7 +88,7 @@ class FormationTest {
         try (var cluster = StoreCluster.of(folder, 5)) {
             var targets = cluster.addresses();
             for (var node : cluster.nodes()) {
-                node.configured = config -> config.with(new StoreConfig.Forming(true, 3));
+                node.configured = config -> config.with(new StoreConfig.Forming(true, 3, List.of()));
             }
             for (var number : List.of(1, 2, 3)) cluster.node(number).boot(targets);
             cluster.awaitLeader().execute("CREATE TABLE t(x)", "INSERT INTO t VALUES(1)");
@@ -137,7 +137,7 @@ class FormationTest {
     void aNodeOutsideWaitsAndSaysForWhom() {
         try (var cluster = StoreCluster.of(folder, 3)) {
             var node = cluster.node(1);
-            node.configured = config -> config.with(new StoreConfig.Forming(true, 3));
+            node.configured = config -> config.with(new StoreConfig.Forming(true, 3, List.of()));
             node.boot(cluster.addresses());
 
             var silent = cluster.node(2).address().compareTo(cluster.node(3).address()) < 0
@@ -156,7 +156,7 @@ class FormationTest {
     void aNodeThatWasGivenItsOwnAddressAloneIsTold() {
         try (var cluster = StoreCluster.of(folder, 1)) {
             var node = cluster.node(1);
-            node.configured = config -> config.with(new StoreConfig.Forming(true, 3));
+            node.configured = config -> config.with(new StoreConfig.Forming(true, 3, List.of()));
             node.boot(List.of(node.address()));
 
             StoreCluster.eventually(() -> assertThat(
@@ -172,8 +172,8 @@ class FormationTest {
     void s4FoundersWithDifferentFkAreToldAndDoNotFound() {
         try (var cluster = StoreCluster.of(folder, 2)) {
             for (var node : cluster.nodes()) {
-                node.configured =
-                        config -> config.with(new StoreConfig.Forming(true, 2)).withForeignKeys(node.number == 1);
+                node.configured = config ->
+                        config.with(new StoreConfig.Forming(true, 2, List.of())).withForeignKeys(node.number == 1);
                 node.boot(cluster.addresses());
             }
 

@@ -127,7 +127,7 @@ class JoiningTest {
     @Test
     void aLearnerReplicatesWithoutAVote() {
         var learner = cluster.add();
-        learner.configured = config -> config.with(new StoreConfig.Forming(false, 0));
+        learner.configured = config -> config.with(new StoreConfig.Forming(false, 0, List.of()));
         learner.open();
 
         var outcome = learner.store().formation().join(cluster.node(1).address(), WAIT);
@@ -244,21 +244,8 @@ class JoiningTest {
     @Test
     void anAddressThatDoesNotLeadToTheNodeIsRefusedByName() {
         var lost = cluster.add();
-        lost.configured = config -> new StoreConfig(
-                config.dataFolder(),
-                config.identity(),
-                new StoreConfig.Addresses(
-                        "127.0.0.1",
-                        lost.port(),
-                        "0.0.0.0:" + lost.port(),
-                        config.addresses().apiUrl()),
-                config.foreignKeys(),
-                config.forming(),
-                config.ending(),
-                config.raft(),
-                config.snapshots(),
-                config.sqlite(),
-                config.verifyInterval());
+        lost.configured = config -> config.with(
+                new StoreConfig.Addresses("127.0.0.1", lost.port(), "0.0.0.0:" + lost.port(), "http://" + lost.id));
         lost.open();
 
         assertThat(lost.store().formation().join(cluster.node(1).address(), WAIT))

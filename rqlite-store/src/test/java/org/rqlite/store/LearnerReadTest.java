@@ -9,6 +9,7 @@ import static org.rqlite.api.ConsistencyLevel.STRONG;
 import static org.rqlite.api.ConsistencyLevel.WEAK;
 
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,7 +27,7 @@ class LearnerReadTest {
             var leader = cluster.awaitLeader();
             leader.execute("CREATE TABLE t(a)", "INSERT INTO t VALUES(1)");
             var learner = cluster.add();
-            learner.configured = config -> config.with(new StoreConfig.Forming(false, 0));
+            learner.configured = config -> config.with(new StoreConfig.Forming(false, 0, List.of()));
             learner.boot(cluster.addresses());
             StoreCluster.eventually(
                     () -> assertThat(learner.query(AUTO, "SELECT a FROM t")).endsWith("row 1"));

@@ -8,7 +8,6 @@ import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.rqlite.store.raft.RaftConfig;
 import org.rqlite.store.wait.Polling;
 
 /// What a node that is gone costs the one that leads.
@@ -19,7 +18,7 @@ class LostFollowerTest {
     @Test
     void theLeaderLooksForItNowAndThenAndNotAllTheTime(@TempDir Path folder) {
         var cluster = new RaftCluster(folder);
-        cluster.times = new RaftConfig.Times(
+        cluster.times = new StoreConfig.Raft(
                 Duration.ofSeconds(2), Duration.ofSeconds(2), Duration.ofMinutes(1), Duration.ofMillis(50));
         try (cluster) {
             var lost = cluster.founded(3).followers().getFirst();

@@ -20,7 +20,6 @@ import java.util.stream.Stream;
 import org.rqlite.engine.log.ConnectionState;
 import org.rqlite.engine.log.Entry;
 import org.rqlite.engine.log.ReplicatedRecord;
-import org.rqlite.store.raft.RaftConfig;
 import org.rqlite.testkit.Eventually;
 
 /// Several nodes of the consensus layer in this JVM, each with its own SQLite, joined by links that can be
@@ -29,7 +28,7 @@ final class RaftCluster implements AutoCloseable {
     static final UUID CLUSTER = UUID.fromString("0c0c0c0c-2222-3333-4444-555555555555");
 
     long snapshotEntries = 1_000_000;
-    RaftConfig.Times times = RaftConfig.Times.DEFAULT;
+    StoreConfig.Raft times = StoreConfig.Raft.DEFAULT;
     Duration electionMax = RaftMember.LONG;
 
     private final Path folder;

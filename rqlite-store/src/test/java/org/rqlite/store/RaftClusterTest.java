@@ -21,7 +21,6 @@ import org.rqlite.api.LeaderNotFoundException;
 import org.rqlite.api.NotLeaderException;
 import org.rqlite.store.raft.Members;
 import org.rqlite.store.raft.MembershipException;
-import org.rqlite.store.raft.RaftConfig;
 import org.rqlite.store.wait.Polling;
 import org.rqlite.testkit.Eventually;
 
@@ -298,7 +297,7 @@ class RaftClusterTest {
     /// One in which nobody stands for election by himself.
     private RaftCluster calm() {
         var cluster = new RaftCluster(folder);
-        cluster.times = new RaftConfig.Times(LATE, LATE, Duration.ofMinutes(1), Duration.ofMillis(50));
+        cluster.times = new StoreConfig.Raft(LATE, LATE, Duration.ofMinutes(1), Duration.ofMillis(50));
         return cluster;
     }
 

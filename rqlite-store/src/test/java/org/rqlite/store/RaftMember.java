@@ -44,7 +44,7 @@ import org.rqlite.store.disk.LogFolder;
 import org.rqlite.store.disk.Recovered;
 import org.rqlite.store.propose.Committed;
 import org.rqlite.store.raft.LocalRaftState;
-import org.rqlite.store.raft.NodeService;
+import org.rqlite.store.raft.NoPeers;
 import org.rqlite.store.raft.RaftConfig;
 import org.rqlite.store.raft.RaftCounters;
 import org.rqlite.store.raft.RaftNode;
@@ -93,7 +93,7 @@ final class RaftMember {
             var engine = SqliteEngine.open(EngineConfig.of(databaseFolder.databaseFile()), state);
             var database = new StubbornDatabase(new SqliteDatabase(engine, databaseFolder));
             var peers = new RaftNode.Peers(
-                    NodeService.NONE, peer -> cluster.address(id, peer), this::fetch, Optional.empty());
+                    NoPeers.SERVICE, peer -> cluster.address(id, peer), this::fetch, Optional.empty());
             var counters = new RaftCounters(new Metrics());
             var node = RaftNode.start(
                     new RaftNode.Parts(
@@ -105,7 +105,7 @@ final class RaftMember {
                             counters),
                     config(),
                     (reason, message, cause) -> halts.add(reason + " " + message + " " + cause));
-            var asking = new TermRound.Asking(this::termOf, config().times().heartbeat(), node.deadlines());
+            var asking = new TermRound.Asking(this::termOf, config().times().heartbeatTimeout(), node.deadlines());
             var readIndex = new ReadIndex(id, node.state(), asking, counters);
             open = new Open(databaseFolder, engine, database, node, readIndex);
             return this;
@@ -187,7 +187,7 @@ final class RaftMember {
                 "127.0.0.1",
                 port,
                 cluster.times,
-                new RaftConfig.Trigger(Duration.ofSeconds(1), cluster.snapshotEntries, 1 << 30));
+                new StoreConfig.Snapshots(Duration.ofSeconds(1), cluster.snapshotEntries, 1 << 30));
     }
 
     private static Applied recover(DatabaseFolder folder, LogFolder log) throws IOException {

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
 import java.util.random.RandomGenerator;
@@ -29,7 +30,7 @@ class RandomFormationTest {
         try (var cluster = StoreCluster.of(folder, 3)) {
             var targets = new ArrayList<>(cluster.addresses());
             for (var node : cluster.nodes()) {
-                node.configured = config -> config.with(new StoreConfig.Forming(true, 3));
+                node.configured = config -> config.with(new StoreConfig.Forming(true, 3, List.of()));
             }
             var order = new ArrayList<>(cluster.nodes());
             Collections.shuffle(order, Random.from(random));

@@ -204,8 +204,8 @@ class RemovalAndStepDownTest {
         var leader = cluster.awaitLeader();
         var gone = other(leader);
         gone.close();
-        gone.configured =
-                config -> config.with(new StoreConfig.Forming(true, 3)).with(new StoreConfig.Ending(true, true));
+        gone.configured = config ->
+                config.with(new StoreConfig.Forming(true, 3, List.of())).with(new StoreConfig.Ending(true, true));
         gone.boot(cluster.addresses());
         cluster.awaitMembers(3);
 
@@ -221,7 +221,7 @@ class RemovalAndStepDownTest {
     @Test
     void aRemovedLearnerIsToldAndSaysSo() {
         var learner = cluster.add();
-        learner.configured = config -> config.with(new StoreConfig.Forming(false, 0));
+        learner.configured = config -> config.with(new StoreConfig.Forming(false, 0, List.of()));
         learner.open();
         learner.store().formation().join(cluster.awaitLeader().address(), WAIT);
         cluster.awaitMembers(4);

@@ -56,7 +56,7 @@ final class StoreCluster implements AutoCloseable {
         return formed(folder, size, config -> config.with(times));
     }
 
-    static StoreCluster formed(Path folder, int size, UnaryOperator<StoreConfig> configured) {
+    static StoreCluster formed(Path folder, int size, UnaryOperator<TestConfig> configured) {
         var cluster = of(folder, size);
         for (var node : cluster.nodes) node.configured = configured;
         try {
@@ -107,7 +107,8 @@ final class StoreCluster implements AutoCloseable {
         var targets = founders.stream().map(ClusterNode::address).toList();
         for (var node : founders) {
             var before = node.configured;
-            node.configured = config -> before.apply(config).with(new StoreConfig.Forming(true, founders.size()));
+            node.configured =
+                    config -> before.apply(config).with(new StoreConfig.Forming(true, founders.size(), List.of()));
             node.boot(targets);
         }
     }

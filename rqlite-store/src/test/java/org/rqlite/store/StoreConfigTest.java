@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.rqlite.engine.sqlite.EngineConfig;
@@ -29,41 +30,8 @@ class StoreConfigTest {
                 .as("of a longer value no call can be interrupted")
                 .isEqualTo(EngineConfig.of(Path.of("db")).valueSizeMax());
         assertThat(config.sqlite().writeBudget()).isEqualTo(Duration.ofMinutes(10));
-        assertThat(config.forming()).isEqualTo(new StoreConfig.Forming(true, 0));
+        assertThat(config.forming()).isEqualTo(new StoreConfig.Forming(true, 0, List.of()));
         assertThat(config.ending()).isEqualTo(new StoreConfig.Ending(true, false));
-    }
-
-    @Test
-    void eachPartCanBeReplacedAlone() {
-        var config = StoreConfig.of(Path.of("data"), new StoreConfig.Addresses("h", 1, "a", "b"));
-        var identity = new StoreConfig.Identity(Optional.of("n1"), "v1");
-        var forming = new StoreConfig.Forming(true, 3);
-        var ending = new StoreConfig.Ending(false, true);
-        var snapshots = new StoreConfig.Snapshots(SECOND, 1, 2);
-        var sqlite = new StoreConfig.Sqlite(1, 2048, false, SECOND);
-        var raft = new StoreConfig.Raft(Duration.ofSeconds(7), Duration.ofSeconds(8), SECOND, Duration.ofMillis(9));
-
-        var changed = config.with(identity)
-                .withForeignKeys(true)
-                .with(forming)
-                .with(ending)
-                .with(raft)
-                .with(snapshots)
-                .with(sqlite)
-                .withVerifyInterval(SECOND);
-
-        assertThat(changed)
-                .isEqualTo(new StoreConfig(
-                        Path.of("data"),
-                        identity,
-                        config.addresses(),
-                        true,
-                        forming,
-                        ending,
-                        raft,
-                        snapshots,
-                        sqlite,
-                        SECOND));
     }
 
     @Test
@@ -72,9 +40,9 @@ class StoreConfigTest {
         refused(() -> new StoreConfig.Addresses("h", 65_536, "a", "b"), "no port: 65536");
         refused(() -> new StoreConfig.Identity(Optional.of(" "), "v"), "node id must have 1 to 255 characters: ' '");
         refused(() -> new StoreConfig.Identity(Optional.of("n\n"), "v"), "node id must not hold control characters");
-        refused(() -> new StoreConfig.Forming(true, -1), "bootstrap-expect must be 0 to 1000: -1");
-        refused(() -> new StoreConfig.Forming(true, 1001), "bootstrap-expect must be 0 to 1000: 1001");
-        refused(() -> new StoreConfig.Forming(false, 3), "bootstrapping only applicable to voting nodes");
+        refused(() -> new StoreConfig.Forming(true, -1, List.of()), "bootstrap-expect must be 0 to 1000: -1");
+        refused(() -> new StoreConfig.Forming(true, 1001, List.of()), "bootstrap-expect must be 0 to 1000: 1001");
+        refused(() -> new StoreConfig.Forming(false, 3, List.of()), "bootstrapping only applicable to voting nodes");
         refused(
                 () -> new StoreConfig.Raft(Duration.ZERO, SECOND, SECOND, SECOND),
                 "raft-heartbeat-timeout must be positive: PT0S");
@@ -90,9 +58,15 @@ class StoreConfigTest {
         refused(() -> new StoreConfig.Snapshots(Duration.ZERO, 1, 1), "raft-snap-int must be positive: PT0S");
         refused(() -> new StoreConfig.Snapshots(SECOND, 0, 1), "raft-snap must be at least 1: 0");
         refused(() -> new StoreConfig.Snapshots(SECOND, 1, 0), "raft-snap-wal-size must be at least 1: 0");
-        refused(() -> new StoreConfig.Sqlite(0, 1024, true, SECOND), "readers must be at least 1: 0");
-        refused(() -> new StoreConfig.Sqlite(1, 1023, true, SECOND), "length limit must be at least 1024: 1023");
-        refused(() -> new StoreConfig.Sqlite(1, 1024, true, Duration.ZERO), "db-write-budget must be positive: PT0S");
+        refused(
+                () -> new StoreConfig.Sqlite(0, 1024, true, SECOND, StoreConfig.Sqlite.DISK_RESERVE),
+                "readers must be at least 1: 0");
+        refused(
+                () -> new StoreConfig.Sqlite(1, 1023, true, SECOND, StoreConfig.Sqlite.DISK_RESERVE),
+                "length limit must be at least 1024: 1023");
+        refused(
+                () -> new StoreConfig.Sqlite(1, 1024, true, Duration.ZERO, StoreConfig.Sqlite.DISK_RESERVE),
+                "db-write-budget must be positive: PT0S");
     }
 
     private static void refused(Runnable made, String message) {

@@ -44,7 +44,7 @@ public final class TestNode implements AutoCloseable {
     final Path folder;
     final List<String> halts = new CopyOnWriteArrayList<>();
     InstantSource clock = InstantSource.system();
-    UnaryOperator<StoreConfig> configured = config -> config;
+    UnaryOperator<TestConfig> configured = config -> config;
     public Store store;
     Metrics metrics = new Metrics(); // of the store that is open
 
@@ -60,13 +60,14 @@ public final class TestNode implements AutoCloseable {
         var port = Ports.free();
         var address = "127.0.0.1:" + port;
         var addresses = new StoreConfig.Addresses("127.0.0.1", port, address, "http://" + address);
-        var named = StoreConfig.of(folder, addresses)
+        var named = new TestConfig(folder, addresses)
                 .with(new StoreConfig.Identity(Optional.of("n1"), "v0.1.0"))
                 .with(new StoreConfig.Snapshots(Duration.ofMillis(200), 1_000_000, 1 << 30))
-                .with(new StoreConfig.Sqlite(2, 100_000_000, true, Duration.ofMinutes(10)));
+                .with(new StoreConfig.Sqlite(
+                        2, 100_000_000, true, Duration.ofMinutes(10), StoreConfig.Sqlite.DISK_RESERVE));
         metrics = new Metrics();
         store = Store.open(
-                configured.apply(named),
+                configured.apply(named).build(),
                 new Store.Surroundings(
                         (reason, message, _) -> halts.add(reason + " " + message),
                         clock,

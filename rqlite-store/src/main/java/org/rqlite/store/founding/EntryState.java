@@ -22,11 +22,6 @@ public enum EntryState {
         return this != DECLINED;
     }
 
-    /// Whether the owner may not accept another founding before this one is dead (F2).
-    boolean binds() {
-        return this == PREPARED || this == ACTIVATED || this == REFUSED;
-    }
-
     /// Whether this round is spent (F1). A dropped one is dead, hence refused or declined by others.
     boolean spent() {
         return this == REFUSED || this == DECLINED || this == DROPPED;

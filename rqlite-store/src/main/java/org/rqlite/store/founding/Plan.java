@@ -35,13 +35,6 @@ public record Plan(FoundingId id, List<Candidate> members, int round) {
         this(idOf(members, round), members, round);
     }
 
-    /// Who coordinates unless it is silent: the lowest id (F1).
-    ///
-    /// @return the first member
-    public Candidate coordinator() {
-        return members.getFirst();
-    }
-
     /// The set without addresses.
     ///
     /// @return sorted

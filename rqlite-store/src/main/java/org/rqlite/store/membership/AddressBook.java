@@ -73,13 +73,6 @@ public final class AddressBook {
         return put(who, announcement.starts(), announcement.raftAddress(), announcement.apiUrl(), Optional.empty());
     }
 
-    /// Takes down where a member is said to be, by the leader's word.
-    ///
-    /// @param member of this node's cluster
-    public void note(Member member) {
-        put(identity(member), 0, member.raftAddress(), member.apiUrl(), Optional.empty());
-    }
-
     /// Takes down where a founder is.
     ///
     /// @param founder of this node's cluster

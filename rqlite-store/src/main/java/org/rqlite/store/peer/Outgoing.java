@@ -31,10 +31,6 @@ final class Outgoing {
         changes.release();
     }
 
-    boolean isOver() {
-        return over;
-    }
-
     /// Waits until a piece would be taken.
     ///
     /// @throws SinkClosedException if nobody reads any more, or not for too long

@@ -45,15 +45,6 @@ public final class PeerClient implements AutoCloseable {
         this.streams = new PeerStreams(self, channels, limits.forwardTimeMax());
     }
 
-    /// A client without connections, TLS or a user of its own.
-    ///
-    /// @param self this node as it stands now; asked for each call, must not block
-    /// @param limits of what other nodes can cost
-    /// @return closed by the caller
-    public static PeerClient open(Supplier<Greeting> self, PeerLimits limits) {
-        return open(self, limits, UnaryOperator.identity(), PeerSecurity.none());
-    }
-
     /// A client without connections yet.
     ///
     /// @param self this node as it stands now; asked for each call, must not block

@@ -68,17 +68,7 @@ public interface PeerHandler {
     ///
     /// @param from who forwards them
     /// @param requests each is told of its end
-    default void run(Greeting from, List<Forwarded> requests) {
-        for (var request : requests) {
-            var _ = Thread.ofVirtual().name("peer-request").start(() -> {
-                try {
-                    request.served(run(from, request.request(), request.results()));
-                } catch (RuntimeException | Error e) {
-                    request.failed(e);
-                }
-            });
-        }
-    }
+    void run(Greeting from, List<Forwarded> requests);
 
     /// Copies this node's database for another one. It is not asked of a third.
     ///

@@ -6,8 +6,6 @@ import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 /// What else is served at the node-to-node port, beside the log (A9).
 @FunctionalInterface
 public interface NodeService {
-    /// Nothing else.
-    NodeService NONE = _ -> {};
 
     /// Adds services and limits to the server before it starts; called once.
     ///

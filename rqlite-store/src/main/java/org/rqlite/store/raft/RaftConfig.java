@@ -2,9 +2,9 @@
 package org.rqlite.store.raft;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
+import org.rqlite.store.StoreConfig;
 
 /// What one node of the consensus layer is started with.
 ///
@@ -15,7 +15,7 @@ import java.util.UUID;
 /// @param bindHost to listen on
 /// @param bindPort to listen on
 /// @param times of elections and entries
-/// @param trigger when to take snapshots
+/// @param trigger when to take snapshots (S14)
 public record RaftConfig(
         Path folder,
         Path uploads,
@@ -23,28 +23,8 @@ public record RaftConfig(
         Optional<UUID> clusterId,
         String bindHost,
         int bindPort,
-        Times times,
-        Trigger trigger) {
-    /// How long the consensus layer waits.
-    ///
-    /// @param heartbeat a follower that hears nothing for so long may stand for election; a leader speaks at
-    ///     least twice in this time
-    /// @param election the most that chance adds to it, so that not all stand at once
-    /// @param apply after which an entry in flight is given up
-    /// @param commit how long a follower may not know of a commit
-    public record Times(Duration heartbeat, Duration election, Duration apply, Duration commit) {
-        /// One second, one second, ten seconds, 50 ms: what rqlite does by default.
-        public static final Times DEFAULT =
-                new Times(Duration.ofSeconds(1), Duration.ofSeconds(1), Duration.ofSeconds(10), Duration.ofMillis(50));
-    }
-
-    /// When to take snapshots (S14).
-    ///
-    /// @param interval how often the other two are looked at
-    /// @param entries since the last snapshot
-    /// @param walBytes since the last snapshot
-    public record Trigger(Duration interval, long entries, long walBytes) {}
-
+        StoreConfig.Raft times,
+        StoreConfig.Snapshots trigger) {
     /// Where Ratis keeps log, term and vote of a group.
     ///
     /// @param folder `DATA/raft`

@@ -77,7 +77,7 @@ public final class RaftNode implements AutoCloseable {
                 () -> apply.told().index());
         var redials = new Redials();
         this.resolver = PeerResolver.register(parts.peers().addressOf(), new VoteGuard(this::votes), redials);
-        this.appenders = new Appenders(config.times().commit());
+        this.appenders = new Appenders(config.times().commitTimeout());
         this.server = serve(parts);
         this.changes = new MembershipChanges(self, peerId);
         this.waits = new IndexWaits(apply, deadlines);
@@ -89,8 +89,8 @@ public final class RaftNode implements AutoCloseable {
                         new FollowerWatch(
                                 server,
                                 parts.peers().addressOf(),
-                                config.times().heartbeat()),
-                        () -> proposer.giveUpAfter(config.times().apply().toNanos()),
+                                config.times().heartbeatTimeout()),
+                        () -> proposer.giveUpAfter(config.times().applyTimeout().toNanos()),
                         () -> proposer.expire(System.nanoTime()),
                         snapshots::check,
                         this::endUnfinished),
@@ -123,11 +123,7 @@ public final class RaftNode implements AutoCloseable {
             NodeService service,
             Function<String, Optional<String>> addressOf,
             SnapshotFetcher fetcher,
-            Optional<Tls> tls) {
-        /// A node that knows no other.
-        public static final Peers NONE =
-                new Peers(NodeService.NONE, _ -> Optional.empty(), SnapshotFetcher.NONE, Optional.empty());
-    }
+            Optional<Tls> tls) {}
 
     /// Starts the node: opens its port, and its group if the folder has one.
     ///

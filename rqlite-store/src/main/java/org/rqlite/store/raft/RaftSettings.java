@@ -10,6 +10,7 @@ import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
+import org.rqlite.store.StoreConfig;
 
 /// Ratis's settings, each where its default would be wrong for us.
 public final class RaftSettings {
@@ -93,10 +94,10 @@ public final class RaftSettings {
     }
 
     /// The times of the first election also bound the wait for votes, which may take longer than that.
-    static void slowFirstElection(RaftProperties p, RaftConfig.Times times) {
-        var least = Collections.max(List.of(FIRST_ELECTION, times.heartbeat()));
+    static void slowFirstElection(RaftProperties p, StoreConfig.Raft times) {
+        var least = Collections.max(List.of(FIRST_ELECTION, times.heartbeatTimeout()));
         // the upper end first: Ratis may read both meanwhile
-        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(p, of(least.plus(times.election())));
+        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(p, of(least.plus(times.electionTimeout())));
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(p, of(least));
     }
 
@@ -109,9 +110,9 @@ public final class RaftSettings {
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(p, seconds(1));
     }
 
-    private static void times(RaftProperties p, RaftConfig.Times times) {
-        RaftServerConfigKeys.Rpc.setTimeoutMin(p, of(times.heartbeat()));
-        RaftServerConfigKeys.Rpc.setTimeoutMax(p, of(times.heartbeat().plus(times.election())));
+    private static void times(RaftProperties p, StoreConfig.Raft times) {
+        RaftServerConfigKeys.Rpc.setTimeoutMin(p, of(times.heartbeatTimeout()));
+        RaftServerConfigKeys.Rpc.setTimeoutMax(p, of(times.heartbeatTimeout().plus(times.electionTimeout())));
         RaftServerConfigKeys.Rpc.setRequestTimeout(p, seconds(10));
         // a newcomer may be behind a slow link; but one that is killed meanwhile keeps others, and its next life, from
         // joining

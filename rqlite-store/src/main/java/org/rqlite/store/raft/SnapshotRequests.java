@@ -8,6 +8,7 @@ import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SnapshotManagementRequest;
 import org.apache.ratis.protocol.exceptions.TimeoutIOException;
+import org.rqlite.store.StoreConfig;
 import org.rqlite.store.apply.AppliedDatabase;
 import org.rqlite.store.apply.StateMachine;
 import org.rqlite.store.apply.WalWriteback;
@@ -38,7 +39,7 @@ final class SnapshotRequests {
             GroupServer server,
             StateMachine apply,
             AppliedDatabase database,
-            RaftConfig.Trigger limits) {
+            StoreConfig.Snapshots limits) {
         this.self = self;
         this.peerId = peerId;
         this.server = server;

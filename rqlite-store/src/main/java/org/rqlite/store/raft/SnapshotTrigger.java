@@ -3,6 +3,7 @@ package org.rqlite.store.raft;
 
 import java.time.Duration;
 import java.util.List;
+import org.rqlite.store.StoreConfig;
 import org.rqlite.store.raft.Followers.Follower;
 
 /// Decides when the log is to be folded into the database file: by bytes, entries and age (S14).
@@ -17,12 +18,12 @@ final class SnapshotTrigger {
     private static final long CATCHING_UP_MILLIS = 10_000; // since its last answer
     private static final long CATCHING_UP_WAL_BYTES_MAX = 512L << 20; // what a leader keeps for it at most
 
-    private final RaftConfig.Trigger limits;
+    private final StoreConfig.Snapshots limits;
     private long lookNanos; // next regular look
     private long retryNanos; // not to be asked again before
     private long currentSinceNanos; // when the main file was last seen to hold everything
 
-    SnapshotTrigger(RaftConfig.Trigger limits, long nowNanos) {
+    SnapshotTrigger(StoreConfig.Snapshots limits, long nowNanos) {
         this.limits = limits;
         this.lookNanos = nowNanos + limits.interval().toNanos();
         this.retryNanos = nowNanos;

@@ -84,9 +84,18 @@ public record Refounding(Path dataFolder, Optional<String> nodeId, boolean forei
     private void found(Path folder, String id, Path database, Halt halt) throws IOException {
         var port = freePort();
         var address = "127.0.0.1:" + port; // the node tells its own when it starts
-        var config = StoreConfig.of(folder, new StoreConfig.Addresses("127.0.0.1", port, address, "http://" + address))
-                .with(new StoreConfig.Identity(Optional.of(id), StoreConfig.Identity.DEFAULT.version()))
-                .withForeignKeys(foreignKeys || hadForeignKeys());
+        var usual = StoreConfig.of(folder, new StoreConfig.Addresses("127.0.0.1", port, address, "http://" + address));
+        var config = new StoreConfig(
+                folder,
+                new StoreConfig.Identity(Optional.of(id), usual.identity().version()),
+                usual.addresses(),
+                foreignKeys || hadForeignKeys(),
+                usual.forming(),
+                usual.ending(),
+                usual.raft(),
+                usual.snapshots(),
+                usual.sqlite(),
+                usual.verifyInterval());
         try (var store = Store.open(config, halt, InstantSource.system(), new SecureRandom())) {
             store.formation().foundAlone();
             store.services().loads().boot(sink -> copy(database, sink));

@@ -7,11 +7,6 @@ import org.rqlite.engine.log.TermIndex;
 /// Pulls another node's database when the log that is left there begins too late for this node (A6).
 @FunctionalInterface
 public interface SnapshotFetcher {
-    /// There is nobody to pull from.
-    SnapshotFetcher NONE = (leader, _) -> {
-        throw new IOException("no way to pull a snapshot from " + leader);
-    };
-
     /// Pulls, verifies and forces a snapshot, marker INSTALL included (S10). The database in use is not touched
     /// by it. Blocks as long as bytes arrive; called on a thread of its own, one call at a time.
     ///

@@ -81,8 +81,6 @@ record ConsensusParts(
     }
 
     private static RaftConfig raftConfig(StoreConfig config, Self self) {
-        var snapshots = config.snapshots();
-        var times = config.raft();
         return new RaftConfig(
                 config.dataFolder().resolve("raft"),
                 DatabaseFolder.temporary(config.dataFolder()),
@@ -90,8 +88,7 @@ record ConsensusParts(
                 self.cluster(),
                 config.addresses().bindHost(),
                 config.addresses().bindPort(),
-                new RaftConfig.Times(
-                        times.heartbeatTimeout(), times.electionTimeout(), times.applyTimeout(), times.commitTimeout()),
-                new RaftConfig.Trigger(snapshots.interval(), snapshots.entries(), snapshots.walBytes()));
+                config.raft(),
+                config.snapshots());
     }
 }

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.rqlite.store.founding.NodeSteps.Event;
 import org.rqlite.store.founding.NodeSteps.Outcome;
 
@@ -117,7 +118,8 @@ final class FoundingModel {
     private void hear(WorldState state, int node, int founding) {
         var sent = state.messages[founding] & ~7;
         var entry = WorldState.stateOf(WorldState.entry(state.nodes[node], founding));
-        if (!entry.map(EntryState::binds).orElse(false)) return;
+        if (!entry.map(Set.of(EntryState.PREPARED, EntryState.ACTIVATED, EntryState.REFUSED)::contains)
+                .orElse(false)) return;
         var prepared = entry.get() == EntryState.PREPARED;
         var present = 0;
         for (var kind = 1; kind <= WorldState.STRANGERS; kind++) {

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rqlite.store.peer.PeerClient;
 import org.rqlite.store.peer.PeerLimits;
+import org.rqlite.store.peer.PlainClients;
 import org.rqlite.store.wait.Polling;
 
 class GreeterTest {
@@ -70,7 +71,7 @@ class GreeterTest {
     }
 
     private static PeerClient client() {
-        return PeerClient.open(
+        return PlainClients.open(
                 () -> {
                     throw new AssertionError("nobody is greeted: the node is in no cluster");
                 },

@@ -105,7 +105,7 @@ class PeerAskTest {
         var usual = PeerNode.greeting("client", Optional.empty());
         var later = new Greeting(2, usual.cluster(), usual.member(), 1, false, 1, 0);
         try (var node = PeerNode.start();
-                var client = PeerClient.open(() -> later, PeerLimits.DEFAULT)) {
+                var client = PlainClients.open(() -> later, PeerLimits.DEFAULT)) {
             assertThatFails(() -> client.ask(node.address(), ANY, SOON), Kind.OTHER_PROTOCOL)
                     .hasMessageContaining(
                             "node server speaks version 1 of the node-to-node protocol, the caller version 2");

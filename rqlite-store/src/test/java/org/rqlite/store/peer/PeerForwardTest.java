@@ -118,7 +118,7 @@ class PeerForwardTest {
         var greeting = PeerNode.greeting("client", Optional.of(PeerNode.CLUSTER));
         try (var node = PeerNode.start(limits.get());
                 var client = PeerNode.client();
-                var strict = PeerClient.open(() -> greeting, limits.get())) {
+                var strict = PlainClients.open(() -> greeting, limits.get())) {
             var large = write("x".repeat(1_000_000));
 
             assertThatThrownBy(() -> strict.forward(node.address(), large, new Written(), SOON))

@@ -116,12 +116,12 @@ public final class PeerNode implements AutoCloseable {
 
     static PeerClient client(Optional<UUID> cluster) {
         var greeting = greeting("client", cluster);
-        return PeerClient.open(() -> greeting, PeerLimits.DEFAULT);
+        return PlainClients.open(() -> greeting, PeerLimits.DEFAULT);
     }
 
     static PeerClient client(PeerLimits limits) {
         var greeting = greeting("client", Optional.of(CLUSTER));
-        return PeerClient.open(() -> greeting, limits);
+        return PlainClients.open(() -> greeting, limits);
     }
 
     /// The usual limits, to be narrowed one by one.
@@ -167,7 +167,7 @@ public final class PeerNode implements AutoCloseable {
         }
     }
 
-    private final class Handler implements PeerHandler {
+    private final class Handler implements BlockingHandler {
         @Override
         public Greeting greeting() {
             return greeting;
@@ -186,7 +186,7 @@ public final class PeerNode implements AutoCloseable {
         @Override
         public void run(Greeting from, List<Forwarded> requests) {
             together.add(requests.size());
-            PeerHandler.super.run(from, requests);
+            BlockingHandler.super.run(from, requests);
         }
 
         @Override

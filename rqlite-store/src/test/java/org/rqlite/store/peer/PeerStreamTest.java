@@ -333,7 +333,7 @@ class PeerStreamTest {
     void aCallerThatEntersAClusterOpensANewStream() throws Exception {
         var greeting = new AtomicReference<>(PeerNode.greeting("client", Optional.empty()));
         try (var node = PeerNode.start();
-                var client = PeerClient.open(greeting::get, PeerLimits.DEFAULT)) {
+                var client = PlainClients.open(greeting::get, PeerLimits.DEFAULT)) {
             client.forward(node.address(), write("x"), new Written(), SOON);
 
             greeting.set(PeerNode.greeting("client", Optional.of(PeerNode.OTHER)));

@@ -21,6 +21,7 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.rqlite.store.StoreConfig;
 import org.rqlite.store.apply.AppliedState;
 import org.rqlite.store.backup.WholeCopy;
 import org.rqlite.testkit.Ports;
@@ -48,8 +49,8 @@ final class FollowerOfTest implements AutoCloseable {
                 Optional.empty(),
                 "127.0.0.1",
                 port,
-                RaftConfig.Times.DEFAULT,
-                new RaftConfig.Trigger(Duration.ofSeconds(10), 1000, 1 << 20));
+                StoreConfig.Raft.DEFAULT,
+                new StoreConfig.Snapshots(Duration.ofSeconds(10), 1000, 1 << 20));
         resolver = PeerResolver.register(_ -> Optional.empty(), new VoteGuard(Optional::empty));
         server = GroupServer.start(
                 new GroupServer.Parts(
@@ -58,7 +59,7 @@ final class FollowerOfTest implements AutoCloseable {
                         _ -> new Applying(),
                         resolver,
                         new RaftCallFilter(ID, Optional::empty, (_, _) -> {}),
-                        NodeService.NONE,
+                        NoPeers.SERVICE,
                         new Appenders(Duration.ofSeconds(1)),
                         () -> -1,
                         Optional.empty()),

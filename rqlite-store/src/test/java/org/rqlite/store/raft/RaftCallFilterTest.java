@@ -26,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rqlite.api.metrics.Metrics;
 import org.rqlite.engine.log.Entry;
+import org.rqlite.store.StoreConfig;
 import org.rqlite.store.apply.AppliedState;
 import org.rqlite.store.apply.ListDatabase;
 import org.rqlite.store.wait.Polling;
@@ -49,8 +50,8 @@ class RaftCallFilterTest {
                 Optional.of(Requests.CLUSTER),
                 "127.0.0.1",
                 port,
-                RaftConfig.Times.DEFAULT,
-                new RaftConfig.Trigger(Duration.ofSeconds(10), 1000, 1 << 20));
+                StoreConfig.Raft.DEFAULT,
+                new StoreConfig.Snapshots(Duration.ofSeconds(10), 1000, 1 << 20));
         var database = new ListDatabase();
         node = RaftNode.start(
                 new RaftNode.Parts(
@@ -58,7 +59,7 @@ class RaftCallFilterTest {
                         new LocalRaftState("n1", new AppliedState(database.recovered())),
                         InstantSource.system(),
                         new SplittableRandom(1),
-                        RaftNode.Peers.NONE,
+                        NoPeers.PEERS,
                         new RaftCounters(new Metrics())),
                 config,
                 new Halts());

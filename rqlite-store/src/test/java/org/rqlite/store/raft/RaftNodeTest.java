@@ -32,6 +32,7 @@ import org.rqlite.engine.log.EntryCodec;
 import org.rqlite.engine.log.LoggedRequest;
 import org.rqlite.engine.log.RequestResult;
 import org.rqlite.engine.log.TermIndex;
+import org.rqlite.store.StoreConfig;
 import org.rqlite.store.apply.AppliedState;
 import org.rqlite.store.apply.ListDatabase;
 import org.rqlite.store.apply.UploadFile;
@@ -313,7 +314,7 @@ class RaftNodeTest {
                 new LocalRaftState("n1", new AppliedState(database.recovered())),
                 clock,
                 new SplittableRandom(1),
-                RaftNode.Peers.NONE,
+                NoPeers.PEERS,
                 new RaftCounters(new Metrics()));
     }
 
@@ -325,7 +326,7 @@ class RaftNodeTest {
                 Optional.of(Requests.CLUSTER),
                 "127.0.0.1",
                 port,
-                RaftConfig.Times.DEFAULT,
-                new RaftConfig.Trigger(Duration.ofMillis(100), 1000, 1 << 20));
+                StoreConfig.Raft.DEFAULT,
+                new StoreConfig.Snapshots(Duration.ofMillis(100), 1000, 1 << 20));
     }
 }

@@ -12,6 +12,7 @@ import org.apache.ratis.server.RaftServerConfigKeys;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.rqlite.store.StoreConfig;
 
 class RaftSettingsTest {
     private static final RaftConfig CONFIG = new RaftConfig(
@@ -21,8 +22,8 @@ class RaftSettingsTest {
             Optional.empty(),
             "127.0.0.1",
             0,
-            RaftConfig.Times.DEFAULT,
-            new RaftConfig.Trigger(Duration.ofSeconds(1), 1, 1));
+            StoreConfig.Raft.DEFAULT,
+            new StoreConfig.Snapshots(Duration.ofSeconds(1), 1, 1));
 
     /// However long it was away: a day has less than a million attempts.
     @ParameterizedTest

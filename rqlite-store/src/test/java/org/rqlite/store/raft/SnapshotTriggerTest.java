@@ -6,13 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.rqlite.store.StoreConfig;
 import org.rqlite.store.raft.Followers.Follower;
 
 class SnapshotTriggerTest {
     private static final long SECOND = Duration.ofSeconds(1).toNanos();
 
     private final SnapshotTrigger trigger =
-            new SnapshotTrigger(new RaftConfig.Trigger(Duration.ofSeconds(10), 8192, 4 << 20), 0);
+            new SnapshotTrigger(new StoreConfig.Snapshots(Duration.ofSeconds(10), 8192, 4 << 20), 0);
 
     @Test
     void s14EnoughBytesAtTheNextLookAskForASnapshot() {

@@ -36,6 +36,7 @@ import org.rqlite.api.Statement;
 import org.rqlite.api.TransactionFailedException;
 import org.rqlite.api.metrics.Metrics;
 import org.rqlite.store.peer.PeerClient;
+import org.rqlite.store.peer.PlainClients;
 import org.rqlite.store.read.Leadership;
 import org.rqlite.store.read.Leadership.Role;
 import org.rqlite.store.read.SetLeadership;
@@ -297,7 +298,7 @@ class ForwardingTest {
     @Test
     void aLeaderOfAnotherClusterIsNone() throws IOException {
         try (var leader = new OtherNode();
-                var stranger = org.rqlite.store.peer.PeerClient.open(
+                var stranger = PlainClients.open(
                         () -> new org.rqlite.store.peer.Greeting(
                                 1,
                                 Optional.of(new java.util.UUID(7, 7)),

@@ -22,15 +22,16 @@ import org.rqlite.engine.log.ReplicatedRecord.Member;
 import org.rqlite.security.PeerSecurity;
 import org.rqlite.store.disk.HeldSnapshot;
 import org.rqlite.store.peer.Answer;
+import org.rqlite.store.peer.BlockingHandler;
 import org.rqlite.store.peer.Greeting;
 import org.rqlite.store.peer.PeerClient;
-import org.rqlite.store.peer.PeerHandler;
 import org.rqlite.store.peer.PeerLimits;
 import org.rqlite.store.peer.PeerService;
+import org.rqlite.store.peer.PlainClients;
 import org.rqlite.store.peer.Question;
 
 /// Another node's port, real but for what is behind it: that, a test sets.
-public final class OtherNode implements PeerHandler, AutoCloseable {
+public final class OtherNode implements BlockingHandler, AutoCloseable {
     public static final UUID CLUSTER = new UUID(5, 6);
 
     public final AtomicInteger runs = new AtomicInteger();
@@ -55,7 +56,7 @@ public final class OtherNode implements PeerHandler, AutoCloseable {
     }
 
     public static PeerClient client() {
-        return PeerClient.open(() -> greeting("self"), PeerLimits.DEFAULT);
+        return PlainClients.open(() -> greeting("self"), PeerLimits.DEFAULT);
     }
 
     public Peer peer() {

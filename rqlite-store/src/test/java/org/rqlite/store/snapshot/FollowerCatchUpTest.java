@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.rqlite.engine.log.TermIndex;
+import org.rqlite.store.raft.NoPeers;
 import org.rqlite.store.wait.Polling;
 
 class FollowerCatchUpTest {
@@ -75,7 +76,7 @@ class FollowerCatchUpTest {
 
     @Test
     void aFailureIsAnsweredAWhileLaterSoThatAttemptsAreFew() throws Exception {
-        fetcher = SnapshotFetcher.NONE;
+        fetcher = NoPeers.FETCHER;
         var start = System.nanoTime();
 
         var answer = catchUp.call("n1", 100);
@@ -137,7 +138,7 @@ class FollowerCatchUpTest {
     @Test
     void whatWasReceivedServesALaterCall() throws Exception {
         get(catchUp.call("n1", 100));
-        fetcher = SnapshotFetcher.NONE;
+        fetcher = NoPeers.FETCHER;
 
         assertThat(get(catchUp.call("n2", 105))).contains(new TermIndex(3, 110));
     }

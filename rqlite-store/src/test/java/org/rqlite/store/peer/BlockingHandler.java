@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.rqlite.store.peer;
+
+import java.util.List;
+
+/// A handler that runs each forwarded request on a thread of its own.
+public interface BlockingHandler extends PeerHandler {
+    @Override
+    default void run(Greeting from, List<Forwarded> requests) {
+        for (var request : requests) {
+            var _ = Thread.ofVirtual().name("peer-request").start(() -> {
+                try {
+                    request.served(run(from, request.request(), request.results()));
+                } catch (RuntimeException | Error e) {
+                    request.failed(e);
+                }
+            });
+        }
+    }
+}
