@@ -211,14 +211,7 @@ public final class EntryApplier {
 
     /// The record of a connection that was just opened.
     private static ReplicatedRecord fresh(ReplicatedRecord r) {
-        return new ReplicatedRecord(
-                r.clusterId(),
-                r.foreignKeysAtFounding(),
-                r.featureLevel(),
-                ConnectionState.founding(r.foreignKeysAtFounding()),
-                r.lastTimeMillis(),
-                r.members(),
-                r.upload());
+        return with(r, ConnectionState.founding(r.foreignKeysAtFounding()), r.lastTimeMillis(), r.upload());
     }
 
     private ReplicatedRecord piece(Entry.Chunk chunk, ReplicatedRecord record, List<LoggedRequest> requests)
@@ -263,14 +256,7 @@ public final class EntryApplier {
 
     private ReplicatedRecord after(ReplicatedRecord r, List<LoggedRequest> requests) {
         if (requests.isEmpty()) return r;
-        return new ReplicatedRecord(
-                r.clusterId(),
-                r.foreignKeysAtFounding(),
-                r.featureLevel(),
-                database.connectionState(),
-                requests.getLast().timeMillis(),
-                r.members(),
-                r.upload());
+        return with(r, database.connectionState(), requests.getLast().timeMillis(), r.upload());
     }
 
     /// The founding counts only on a connection as it says: under other settings this node would apply the same
@@ -286,12 +272,17 @@ public final class EntryApplier {
     }
 
     private static ReplicatedRecord with(ReplicatedRecord r, Optional<ReplicatedRecord.Upload> upload) {
+        return with(r, r.connection(), r.lastTimeMillis(), upload);
+    }
+
+    private static ReplicatedRecord with(
+            ReplicatedRecord r, ConnectionState connection, long timeMillis, Optional<ReplicatedRecord.Upload> upload) {
         return new ReplicatedRecord(
                 r.clusterId(),
                 r.foreignKeysAtFounding(),
                 r.featureLevel(),
-                r.connection(),
-                r.lastTimeMillis(),
+                connection,
+                timeMillis,
                 r.members(),
                 upload);
     }

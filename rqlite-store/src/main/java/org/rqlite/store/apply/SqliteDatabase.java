@@ -3,7 +3,6 @@ package org.rqlite.store.apply;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.rqlite.api.Bytes;
@@ -106,14 +105,12 @@ public final class SqliteDatabase implements AppliedDatabase {
 
     /// Takes the received file in between the closing and the opening of the engine.
     private final class Swapped implements SqliteEngine.Swap {
-        private Applied state = new Applied(TermIndex.NONE, Optional.empty(), Instant.EPOCH);
+        private Applied state = Applied.NONE;
 
         @Override
         public ConnectionState swap() throws IOException {
-            var installed = folder.replace();
-            var record = RecordCodec.decode(installed.record().toArray());
-            state = new Applied(installed.termIndex(), Optional.of(record), Instant.EPOCH);
-            return record.connection();
+            state = Applied.of(folder.replace());
+            return state.record().orElseThrow().connection();
         }
 
         Applied state() {

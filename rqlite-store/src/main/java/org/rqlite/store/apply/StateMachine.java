@@ -2,14 +2,17 @@
 package org.rqlite.store.apply;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
 import org.rqlite.api.Halt;
 import org.rqlite.engine.log.EntryFormatException;
 import org.rqlite.engine.log.TermIndex;
 import org.rqlite.engine.log.UnknownEntryException;
 import org.rqlite.engine.sqlite.BrokenDatabaseException;
+import org.rqlite.store.wait.Deadlines;
 import org.rqlite.store.wait.IndexSignal;
 
 /// Where entries leave Raft: the queue, the applier behind it, and the end of the node if an entry cannot be
@@ -33,9 +36,19 @@ public final class StateMachine {
         return applier.applied();
     }
 
-    /// Completed once an index is applied, on the thread that applies.
-    CompletableFuture<Boolean> reach(long index) {
-        return signal.reach(index);
+    /// Waits until an entry is applied, and returns whether it is. Any thread may call.
+    public boolean await(long index, Duration timeout, Deadlines deadlines) {
+        if (applied().at().index() >= index) return true;
+        try {
+            return deadlines.await(signal.reach(index), timeout);
+        } catch (TimeoutException _) {
+            return false;
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("waiting for an index failed", e.getCause());
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
     }
 
     public TermIndex clean() {

@@ -48,19 +48,17 @@ public final class BackupForwarding implements Backups {
             begun.set(true);
             sink.piece(bytes, offset, length);
         };
-        var _ = search.run(backup.timeout(), begun::get, new LeaderSearch.Task<Boolean>() {
-            @Override
-            public Boolean here() {
-                here.backUp(backup, watched);
-                return true;
-            }
-
-            @Override
-            public Boolean at(Peer leader) {
-                fetch(leader, backup, watched);
-                return true;
-            }
-        });
+        var _ = search.run(
+                backup.timeout(),
+                begun::get,
+                () -> {
+                    here.backUp(backup, watched);
+                    return true;
+                },
+                leader -> {
+                    fetch(leader, backup, watched);
+                    return true;
+                });
     }
 
     private void fetch(Peer leader, Backup backup, BackupSink sink) {

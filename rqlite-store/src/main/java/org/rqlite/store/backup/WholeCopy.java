@@ -6,13 +6,9 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Instant;
-import java.util.Optional;
 import java.util.UUID;
 import org.rqlite.engine.log.ConnectionState;
-import org.rqlite.engine.log.RecordCodec;
 import org.rqlite.engine.log.ReplicatedRecord;
-import org.rqlite.engine.log.TermIndex;
 import org.rqlite.engine.sqlite.EngineConfig;
 import org.rqlite.engine.sqlite.SqliteEngine;
 import org.rqlite.store.apply.Applied;
@@ -33,7 +29,6 @@ import org.rqlite.store.raft.RaftNode;
 /// @param engine open on it
 public record WholeCopy(Path scratch, DatabaseFolder folder, SqliteEngine engine) implements AutoCloseable {
     private static final int PIECE_BYTES = 1 << 20;
-    public static final Applied NOTHING = new Applied(TermIndex.NONE, Optional.empty(), Instant.EPOCH);
 
     /// Takes as long as the copying and a restart's replay do.
     ///
@@ -46,7 +41,7 @@ public record WholeCopy(Path scratch, DatabaseFolder folder, SqliteEngine engine
         var cluster = node.cluster().orElseThrow(() -> new IOException("this node belongs to no cluster"));
         var folder = DatabaseFolder.open(scratch, FaultPoints.NONE);
         try {
-            var start = node.view().snapshot().index() < 0 ? NOTHING : copy(source, folder);
+            var start = node.view().snapshot().index() < 0 ? Applied.NONE : copy(source, folder);
             return new WholeCopy(scratch, folder, apply(scratch, folder, start, data.resolve("raft"), cluster));
         } catch (IOException | RuntimeException e) {
             FolderTree.delete(scratch);
@@ -90,9 +85,7 @@ public record WholeCopy(Path scratch, DatabaseFolder folder, SqliteEngine engine
                 while (piece.hasRemaining()) file.write(piece);
             }
             copy.installLost(held.at(), held.record(), held.sum());
-            var taken = copy.replace();
-            var record = RecordCodec.decode(taken.record().toArray());
-            return new Applied(taken.termIndex(), Optional.of(record), Instant.EPOCH);
+            return Applied.of(copy.replace());
         }
     }
 

@@ -40,17 +40,7 @@ public final class LoadForwarding {
     /// @param timeout longest wait
     /// @throws org.rqlite.api.DatabaseException if there is none in time
     public void requireLeader(Duration timeout) {
-        var _ = search.run(timeout, () -> false, new LeaderSearch.Task<Boolean>() {
-            @Override
-            public Boolean here() {
-                return true;
-            }
-
-            @Override
-            public Boolean at(Peer leader) {
-                return true;
-            }
-        });
+        var _ = search.run(timeout, () -> false, () -> true, _ -> true);
     }
 
     /// Loads a file.
@@ -61,17 +51,7 @@ public final class LoadForwarding {
     /// @return where it was loaded
     /// @throws org.rqlite.api.DatabaseException as [org.rqlite.api.Loads#load]
     public Served run(Path file, Duration timeout, Function<Path, Served> here) {
-        return search.run(timeout, () -> false, new LeaderSearch.Task<Served>() {
-            @Override
-            public Served here() {
-                return here.apply(file);
-            }
-
-            @Override
-            public Served at(Peer leader) {
-                return send(leader, file);
-            }
-        });
+        return search.run(timeout, () -> false, () -> here.apply(file), leader -> send(leader, file));
     }
 
     private Served send(Peer leader, Path file) {

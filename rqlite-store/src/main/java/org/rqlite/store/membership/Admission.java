@@ -140,8 +140,7 @@ final class Admission {
 
     /// Another id that had this address is gone: the caller answers there.
     private void removeFormerOf(Member member) throws MembershipException {
-        var former = raft.applied().record().stream()
-                .flatMap(record -> record.members().stream())
+        var former = raft.applied().members().stream()
                 .filter(other -> !other.id().equals(member.id()))
                 .filter(other -> book.current(other).raftAddress().equals(member.raftAddress()))
                 .findFirst();

@@ -40,7 +40,7 @@ final class Changes {
         var deadline = System.nanoTime() + timeout.toNanos();
         while (true) {
             try {
-                change.make(left(deadline));
+                change.make(Polling.left(deadline));
                 return;
             } catch (MembershipException e) {
                 var over = System.nanoTime() - deadline >= 0
@@ -74,7 +74,7 @@ final class Changes {
 
     /// A member as the record has it.
     Optional<Member> recorded(String id) {
-        return raft.applied().record().flatMap(record -> record.member(id));
+        return raft.applied().member(id);
     }
 
     private boolean record(Entry entry, Predicate<ReplicatedRecord> done) {
@@ -84,9 +84,5 @@ final class Changes {
 
     private synchronized long pause() {
         return random.nextLong(PAUSE_MIN.toNanos(), PAUSE_MAX.toNanos());
-    }
-
-    private static Duration left(long deadline) {
-        return Duration.ofNanos(Math.max(1_000_000, deadline - System.nanoTime()));
     }
 }

@@ -75,8 +75,15 @@ public final class ClusterMembership implements Formation, AutoCloseable {
         this.watch = new LeaderWatch(self, book);
         this.members = new MemberWatch(book);
         this.addresses = new AddressFile(self.dataFolder());
-        this.greeter = Greeter.start(
-                self, book, parts.client(), this::knowsLeader, this::addressesChanged, split(random), parts.halt());
+        this.greeter = new Greeter(
+                        self,
+                        book,
+                        parts.client(),
+                        this::knowsLeader,
+                        this::addressesChanged,
+                        split(random),
+                        parts.halt())
+                .start();
         addresses.addresses().forEach(greeter::target);
     }
 

@@ -15,7 +15,6 @@ import org.rqlite.api.NodeReport;
 import org.rqlite.api.Peer;
 import org.rqlite.api.Readiness;
 import org.rqlite.api.SnapshotResult;
-import org.rqlite.engine.log.ReplicatedRecord;
 import org.rqlite.engine.log.ReplicatedRecord.Member;
 import org.rqlite.store.apply.DatabaseCounters;
 import org.rqlite.store.peer.Answer;
@@ -165,16 +164,11 @@ public final class ClusterView implements Cluster {
     // its record stands in the log before it is a member, which may still come to nothing
     private boolean knowsItself() {
         return node.members().isSettled(self.id())
-                && node.applied()
-                        .record()
-                        .flatMap(record -> record.member(self.id()))
-                        .isPresent();
+                && node.applied().member(self.id()).isPresent();
     }
 
     private List<Member> records() {
-        return node.applied().record().map(ReplicatedRecord::members).orElse(List.of()).stream()
-                .map(book::current)
-                .toList();
+        return node.applied().members().stream().map(book::current).toList();
     }
 
     private CompletableFuture<NodeReport> asking(Member member, Optional<Peer> leader, Duration timeout) {

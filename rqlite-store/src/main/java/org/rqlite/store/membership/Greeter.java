@@ -38,7 +38,9 @@ final class Greeter implements AutoCloseable {
     private final Thread thread;
     private volatile boolean closed;
 
-    private Greeter(
+    /// @param addressesChanged told when a node was heard to be elsewhere
+    /// @param halt ends the process on a defect (A14)
+    Greeter(
             Self self,
             AddressBook book,
             PeerClient client,
@@ -57,20 +59,9 @@ final class Greeter implements AutoCloseable {
     }
 
     /// Starts the thread.
-    ///
-    /// @param addressesChanged told when a node was heard to be elsewhere
-    /// @param halt ends the process on a defect (A14)
-    static Greeter start(
-            Self self,
-            AddressBook book,
-            PeerClient client,
-            BooleanSupplier knowsLeader,
-            Runnable addressesChanged,
-            RandomGenerator random,
-            Halt halt) {
-        var greeter = new Greeter(self, book, client, knowsLeader, addressesChanged, random, halt);
-        greeter.thread.start();
-        return greeter;
+    Greeter start() {
+        thread.start();
+        return this;
     }
 
     /// Greets the node at this address, too, from now on: it was given to join, or a registry named it. The oldest

@@ -58,7 +58,7 @@ final class Joining {
         try {
             var target = address;
             for (var hop = 0; hop <= HOPS_MAX; hop++) {
-                var heard = hop == 0 ? introduced(target, deadline) : introductions.ask(target, left(deadline));
+                var heard = hop == 0 ? introduced(target, deadline) : introductions.ask(target, Polling.left(deadline));
                 if (!(heard.answer() instanceof Answer.Meta meta)) {
                     return new JoinOutcome.Unreachable("the node at " + target + " answered " + heard.answer());
                 }
@@ -87,7 +87,7 @@ final class Joining {
 
     private Heard introduced(String address, long deadline) throws PeerException {
         var looked = introductions.looked(address, RECENT);
-        return looked.isPresent() ? looked.get() : introductions.ask(address, left(deadline));
+        return looked.isPresent() ? looked.get() : introductions.ask(address, Polling.left(deadline));
     }
 
     private JoinOutcome join(String leader, Greeting from, long deadline) throws PeerException {
@@ -114,7 +114,7 @@ final class Joining {
     /// Asks for membership; empty if the leader did what it had to.
     private Optional<JoinOutcome> ask(String leader, long deadline) throws PeerException {
         var question = new Question.Join(self.member().voter());
-        return switch (client.ask(leader, question, left(deadline)).answer()) {
+        return switch (client.ask(leader, question, Polling.left(deadline)).answer()) {
             case Answer.Done _ -> Optional.empty();
             case Answer.Refused(var reason) -> Optional.of(new JoinOutcome.Refused(reason));
             case Answer.NotLeader _ -> Optional.of(new JoinOutcome.NoLeader());
@@ -142,9 +142,5 @@ final class Joining {
             case OTHER_PROTOCOL, OTHER_CLUSTER, REFUSED -> new JoinOutcome.Refused(message);
             case UNREACHABLE, TIMEOUT, NOT_A_NODE, UNKNOWN_FATE -> new JoinOutcome.Unreachable(message);
         };
-    }
-
-    private static Duration left(long deadline) {
-        return Duration.ofNanos(Math.max(1_000_000, deadline - System.nanoTime()));
     }
 }

@@ -67,8 +67,7 @@ final class RemovalAndStepDown {
 
     private String idOf(String name) {
         if (raft.members().contains(name)) return name;
-        var there = raft.applied().record().stream()
-                .flatMap(record -> record.members().stream())
+        var there = raft.applied().members().stream()
                 .map(book::current)
                 .filter(member -> member.raftAddress().equals(name)
                         || member.apiUrl().equals(name)
@@ -89,7 +88,7 @@ final class RemovalAndStepDown {
                     var now = raft.leaderId();
                     return now.isPresent() && (!now.equals(before) || now.equals(successor));
                 },
-                left(deadline));
+                Polling.left(deadline));
         if (!followed) throw new LeaderNotFoundException();
     }
 
@@ -182,7 +181,7 @@ final class RemovalAndStepDown {
         var address = raft.leaderId().flatMap(book::addressOf);
         if (address.isEmpty()) return new Answer.NotLeader(Optional.empty());
         try {
-            return client.ask(address.get(), question, left(deadline)).answer();
+            return client.ask(address.get(), question, Polling.left(deadline)).answer();
         } catch (PeerException e) {
             return switch (e.kind()) {
                 case UNREACHABLE -> new Answer.NotLeader(Optional.empty());
@@ -218,11 +217,7 @@ final class RemovalAndStepDown {
     }
 
     private static Duration atMost(Duration longest, long deadline) {
-        var left = left(deadline);
+        var left = Polling.left(deadline);
         return left.compareTo(longest) < 0 ? left : longest;
-    }
-
-    private static Duration left(long deadline) {
-        return Duration.ofNanos(Math.max(1_000_000, deadline - System.nanoTime()));
     }
 }

@@ -22,7 +22,6 @@ import org.rqlite.security.Tls;
 import org.rqlite.store.apply.Applied;
 import org.rqlite.store.apply.AppliedDatabase;
 import org.rqlite.store.apply.EntryApplier;
-import org.rqlite.store.apply.IndexWaits;
 import org.rqlite.store.apply.StateMachine;
 import org.rqlite.store.apply.UploadFile;
 import org.rqlite.store.disk.VoteFolder;
@@ -54,7 +53,6 @@ public final class RaftNode implements AutoCloseable {
     private final GroupServer server;
     private final MembershipChanges changes;
     private final Deadlines deadlines = Deadlines.start("raft-deadlines");
-    private final IndexWaits waits;
     private final LocalRaftState state;
     private final GroupWatch groups;
     private final SnapshotRequests snapshots;
@@ -80,7 +78,6 @@ public final class RaftNode implements AutoCloseable {
         this.appenders = new Appenders(config.times().commitTimeout());
         this.server = serve(parts);
         this.changes = new MembershipChanges(self, peerId);
-        this.waits = new IndexWaits(apply, deadlines);
         this.groups = new GroupWatch(new GroupWatch.Parts(server, config.nodeId(), apply, catchUp, redials, halt));
         this.snapshots = new SnapshotRequests(self, peerId, server, apply, parts.database(), config.trigger());
         this.watch = RaftWatch.start(
@@ -348,7 +345,7 @@ public final class RaftNode implements AutoCloseable {
     /// @param timeout longest wait
     /// @return false if the time was over
     public boolean awaitApplied(long index, Duration timeout) {
-        return waits.applied(index, timeout);
+        return apply.await(index, timeout, deadlines);
     }
 
     /// Folds what was applied into the main database file now, so that another node can copy it.

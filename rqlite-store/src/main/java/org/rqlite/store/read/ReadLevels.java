@@ -45,9 +45,7 @@ public final class ReadLevels {
         var members = node.members();
         if (members.learners().contains(self)) return true;
         if (members.voters().contains(self)) return false;
-        return node.applied().record().stream()
-                .flatMap(record -> record.members().stream())
-                .anyMatch(member -> member.id().equals(self) && !member.voter());
+        return node.applied().members().stream().anyMatch(member -> member.id().equals(self) && !member.voter());
     }
 
     /// Returns once a read of this node's database meets the policy.

@@ -4,9 +4,6 @@ package org.rqlite.store.recovery;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.util.Optional;
-import org.rqlite.engine.log.RecordCodec;
 import org.rqlite.store.StoreException;
 import org.rqlite.store.apply.Applied;
 import org.rqlite.store.apply.SqliteDatabase;
@@ -32,9 +29,8 @@ public record StoppedNode(Path dataFolder) implements Refounding.Origin {
         var raft = dataFolder.resolve("raft");
         var log = new LogFolder(RaftConfig.logFolder(raft, cluster));
         var start = switch (folder.recover(log, SqliteDatabase::finishCheckpoint)) {
-            case Recovered.Fresh _ -> WholeCopy.NOTHING;
-            case Recovered.At(var at, var record) ->
-                new Applied(at, Optional.of(RecordCodec.decode(record.toArray())), Instant.EPOCH);
+            case Recovered.Fresh _ -> Applied.NONE;
+            case Recovered.At snapshot -> Applied.of(snapshot);
             case Recovered.Lost _ ->
                 throw new StoreException(
                         "the database in " + dataFolder + " is lost or damaged: name a file to go on with, by -from");

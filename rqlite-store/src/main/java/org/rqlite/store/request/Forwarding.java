@@ -66,18 +66,14 @@ public final class Forwarding {
     public Served run(Request request, boolean repeatable, Here here, ResultSink results) {
         var start = System.nanoTime();
         var watched = new WatchedSink(results);
-        return search.run(request.timeout(), watched::isUsed, new LeaderSearch.Task<>() {
-            @Override
-            public Served here() {
-                watched.from("");
-                return here.run(less(request, System.nanoTime() - start), watched);
-            }
-
-            @Override
-            public Served at(Peer leader) {
-                return forward(leader, less(request, System.nanoTime() - start), repeatable, watched);
-            }
-        });
+        return search.run(
+                request.timeout(),
+                watched::isUsed,
+                () -> {
+                    watched.from("");
+                    return here.run(less(request, System.nanoTime() - start), watched);
+                },
+                leader -> forward(leader, less(request, System.nanoTime() - start), repeatable, watched));
     }
 
     private Served forward(Peer leader, Request request, boolean repeatable, WatchedSink results) {

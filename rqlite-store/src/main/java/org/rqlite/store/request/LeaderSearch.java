@@ -5,6 +5,8 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.rqlite.api.DatabaseException;
 import org.rqlite.api.LeaderNotFoundException;
 import org.rqlite.api.NotLeaderException;
@@ -26,23 +28,16 @@ public final class LeaderSearch {
         this.leaderWait = leaderWait;
     }
 
-    /// What is to be done. A [NotLeaderException], [NotReadyException] or [LeaderNotFoundException] says that nothing
-    /// was done there.
-    public interface Task<T> {
-        /// Does it on this node, which leads.
-        T here();
-
-        /// Has another node do it.
-        T at(Peer leader);
-    }
-
-    /// Does it once.
+    /// Runs a task once. If the task throws a [NotLeaderException], [NotReadyException] or [LeaderNotFoundException],
+    /// it has done nothing and is tried again.
     ///
     /// @param timeout longest wait for a leader, if that is shorter than usual
     /// @param begun whether something was handed over that cannot be taken back: then it is not tried again
+    /// @param here runs the task on this node, which leads
+    /// @param there has another node run it
     /// @throws LeaderNotFoundException if no leader was found in time
     /// @throws DatabaseException if the task threw it
-    public <T> T run(Duration timeout, BooleanSupplier begun, Task<T> task) {
+    public <T> T run(Duration timeout, BooleanSupplier begun, Supplier<T> here, Function<Peer, T> there) {
         var start = System.nanoTime();
         var patience = Math.min(leaderWait.toNanos(), timeout.toNanos());
         var named = Optional.<Peer>empty(); // the newer leader that a refusal told of
@@ -50,7 +45,7 @@ public final class LeaderSearch {
         while (true) {
             DatabaseException refusal;
             try {
-                return attempt(task, named);
+                return attempt(here, there, named);
             } catch (NotLeaderException e) {
                 named = followed
                         ? Optional.empty()
@@ -67,11 +62,11 @@ public final class LeaderSearch {
         }
     }
 
-    private <T> T attempt(Task<T> task, Optional<Peer> named) {
+    private <T> T attempt(Supplier<T> here, Function<Peer, T> there, Optional<Peer> named) {
         return switch (leadership.role()) {
-            case READY -> task.here();
+            case READY -> here.get();
             case LEADING -> throw new NotReadyException();
-            case FOLLOWING -> task.at(named.or(leadership::other).orElseThrow(LeaderNotFoundException::new));
+            case FOLLOWING -> there.apply(named.or(leadership::other).orElseThrow(LeaderNotFoundException::new));
         };
     }
 }

@@ -41,8 +41,7 @@ public final class NodeLeadership implements Leadership {
     /// A node whose founding or joining is not applied here yet has an address all the same.
     private Optional<Peer> peer(String id) {
         return node.applied()
-                .record()
-                .flatMap(record -> record.member(id))
+                .member(id)
                 .map(book::current)
                 .map(ClusterView::peer)
                 .or(() -> book.addressOf(id).map(address -> new Peer(id, "", address, true)));

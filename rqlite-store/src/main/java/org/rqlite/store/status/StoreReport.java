@@ -141,7 +141,7 @@ public record StoreReport(
     }
 
     private static Diagnostic nodes(Applied applied) {
-        var members = applied.record().map(record -> record.members()).orElse(List.of());
+        var members = applied.members();
         return new Diagnostic.Items(members.stream()
                 .<Diagnostic>map(member -> Diagnostic.section(Map.of(
                         "id", Diagnostic.of(member.id()),
@@ -151,8 +151,7 @@ public record StoreReport(
     }
 
     private static String configuration(Applied applied, RaftView view) {
-        var addresses = applied.record().map(record -> record.members()).orElse(List.of()).stream()
-                .collect(Collectors.toMap(Member::id, Member::raftAddress));
+        var addresses = applied.members().stream().collect(Collectors.toMap(Member::id, Member::raftAddress));
         return view.voters().stream()
                 .map(id -> "{Suffrage:Voter ID:%s Address:%s}".formatted(id, addresses.getOrDefault(id, "")))
                 .collect(Collectors.joining(" ", "[", "]"));

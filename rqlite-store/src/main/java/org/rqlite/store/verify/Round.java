@@ -123,8 +123,7 @@ final class Round {
     private Map<String, ContentPiece> gather(long index) {
         var pieces = new HashMap<String, ContentPiece>();
         var asked = new TreeMap<String, Member>();
-        raft.applied().record().stream()
-                .flatMap(record -> record.members().stream())
+        raft.applied().members().stream()
                 .filter(member -> !member.id().equals(self))
                 .forEach(member -> asked.put(member.id(), member));
         var end = System.nanoTime() + PIECE_MAX.toNanos();

@@ -229,8 +229,7 @@ public final class Verifier implements Verification {
     /// Ends the nodes that differ; they fetch the database of one that does not.
     private void heal(long index, ContentPiece right, List<String> differing, Map<String, ContentPiece> pieces) {
         var members = new HashMap<String, String>();
-        raft.applied().record().stream()
-                .flatMap(record -> record.members().stream())
+        raft.applied().members().stream()
                 .forEach(member ->
                         members.put(member.id(), parts.book().current(member).raftAddress()));
         if (differing.contains(self)) {

@@ -24,4 +24,9 @@ public final class Polling {
         }
         return true;
     }
+
+    /// The time until a deadline of [System#nanoTime()], at least one millisecond.
+    public static Duration left(long deadline) {
+        return Duration.ofNanos(Math.max(1_000_000, deadline - System.nanoTime()));
+    }
 }

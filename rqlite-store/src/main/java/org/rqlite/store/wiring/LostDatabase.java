@@ -12,9 +12,6 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import org.rqlite.engine.log.EntryFormatException;
-import org.rqlite.engine.log.RecordCodec;
-import org.rqlite.engine.log.ReplicatedRecord;
-import org.rqlite.engine.log.TermIndex;
 import org.rqlite.store.StoreConfig;
 import org.rqlite.store.StoreException;
 import org.rqlite.store.apply.Applied;
@@ -126,16 +123,12 @@ final class LostDatabase {
     }
 
     private static Applied last(Recovered.Lost lost) {
-        var at = lost.last().map(Recovered.At::termIndex).orElse(TermIndex.NONE);
-        return new Applied(at, record(lost), Instant.EPOCH);
-    }
-
-    private static Optional<ReplicatedRecord> record(Recovered.Lost lost) {
+        if (lost.last().isEmpty()) return Applied.NONE;
         try {
-            return lost.last().map(last -> RecordCodec.decode(last.record().toArray()));
+            return Applied.of(lost.last().get());
         } catch (EntryFormatException e) {
             LOG.log(Level.WARNING, "the marker of a lost database names nobody", e);
-            return Optional.empty();
+            return new Applied(lost.last().get().termIndex(), Optional.empty(), Instant.EPOCH);
         }
     }
 }

@@ -75,8 +75,7 @@ final class PeerRequestHandler implements PeerHandler {
                 && now.raft().members().contains(id)
                 && now.raft()
                         .applied()
-                        .record()
-                        .flatMap(record -> record.member(id))
+                        .member(id)
                         .filter(member ->
                                 member.incarnation().equals(node.member().incarnation()))
                         .isPresent();
@@ -100,17 +99,13 @@ final class PeerRequestHandler implements PeerHandler {
     @Override
     public Served run(Greeting from, Request request, ResultSink results) {
         counters.asked(request.kind());
-        var now = open;
-        if (now == null) throw new NotOpenException();
-        return now.local().database().run(request, results);
+        return opened().database().run(request, results);
     }
 
     @Override
     public void run(Greeting from, List<Forwarded> requests) {
         for (var forwarded : requests) counters.asked(forwarded.request().kind());
-        var now = open;
-        if (now == null) throw new NotOpenException();
-        now.local().database().start(requests);
+        opened().database().start(requests);
     }
 
     @Override
@@ -136,18 +131,15 @@ final class PeerRequestHandler implements PeerHandler {
     @Override
     public void backup(Greeting from, Backup backup, BackupSink sink) {
         counters.askedForBackup();
-        var now = open;
-        if (now == null) throw new NotOpenException();
-        now.local().backups().backUp(backup, sink);
+        opened().backups().backUp(backup, sink);
     }
 
     @Override
     public Served load(Greeting from, DatabaseSource database) {
         counters.askedForLoad();
-        var now = open;
-        if (now == null) throw new NotOpenException();
-        now.local().loads().requireLeader(); // before a large file is taken in vain
-        return now.local().loads().with(database, now.local().loads()::load);
+        var loads = opened().loads();
+        loads.requireLeader(); // before a large file is taken in vain
+        return loads.with(database, loads::load);
     }
 
     @Override
@@ -157,6 +149,12 @@ final class PeerRequestHandler implements PeerHandler {
         if (now == null) throw new IOException("store not open");
         if (!now.folder().hold().isPresent()) now.raft().takeSnapshot(FIRST_SNAPSHOT); // of a young cluster
         return now.folder().hold().take();
+    }
+
+    private LocalParts opened() {
+        var now = open;
+        if (now == null) throw new NotOpenException();
+        return now.local();
     }
 
     private Answer ofTheLog(Open now, Greeting from, Question question) {
@@ -219,8 +217,7 @@ final class PeerRequestHandler implements PeerHandler {
         if (id.get().equals(self.id())) return Optional.of(self.member());
         return now.raft()
                 .applied()
-                .record()
-                .flatMap(record -> record.member(id.get()))
+                .member(id.get())
                 .map(now.book()::current)
                 .or(() -> now.book().addressOf(id.get()).map(address -> bare(id.get(), address)));
     }

@@ -5,14 +5,11 @@ import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.random.RandomGenerator;
 import org.rqlite.engine.log.ConnectionState;
-import org.rqlite.engine.log.RecordCodec;
 import org.rqlite.engine.log.ReplicatedRecord.Member;
-import org.rqlite.engine.log.TermIndex;
 import org.rqlite.engine.sqlite.EngineConfig;
 import org.rqlite.engine.sqlite.SqliteEngine;
 import org.rqlite.store.StoreConfig;
@@ -138,15 +135,16 @@ record StorageParts(FolderLock lock, Self self, DatabaseFolder folder, Applied r
                             + log.folder() + ", but there were: put the folder db back, or start with an empty data"
                             + " folder, to be taken in as a new member or to load your latest backup");
                 }
-                yield new Applied(TermIndex.NONE, Optional.empty(), Instant.EPOCH);
+                yield Applied.NONE;
             }
-            case Recovered.At(var at, var record) -> {
+            case Recovered.At snapshot -> {
                 if (!Files.exists(log.folder())) {
                     throw new StoreException("the log is missing: no folder " + log.folder()
-                            + ", but the database holds entries up to " + at.index()
+                            + ", but the database holds entries up to "
+                            + snapshot.termIndex().index()
                             + ": put the folder back, or start with an empty data folder and load your latest backup");
                 }
-                yield new Applied(at, Optional.of(RecordCodec.decode(record.toArray())), Instant.EPOCH);
+                yield Applied.of(snapshot);
             }
             case Recovered.Lost lost -> throw new StoreException(lost.message());
         };

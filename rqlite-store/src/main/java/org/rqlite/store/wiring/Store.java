@@ -207,8 +207,13 @@ public final class Store implements DiagnosticSource, AutoCloseable {
             }
             var record = store.node.applied().record();
             if (record.isPresent()) check(record.get(), config);
-            new StoreGauges(store.node, parts.engine(), store.running.local().rooms(), store.closed::get)
-                    .show(around.metrics());
+            new StoreGauges(
+                            around.metrics(),
+                            store.node,
+                            parts.engine(),
+                            store.running.local().rooms(),
+                            store.closed::get)
+                    .register();
             return store;
         } catch (RuntimeException e) {
             store.running.close();

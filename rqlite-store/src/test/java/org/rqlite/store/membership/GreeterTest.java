@@ -60,14 +60,15 @@ class GreeterTest {
     private Greeter greeter(PeerClient client, BooleanSupplier knowsLeader) {
         var self = new FoundingNode("n1", folder, 0, new AtomicReference<>(Duration.ZERO)).self();
         var book = new AddressBook(self::cluster, Optional::empty);
-        return Greeter.start(
-                self,
-                book,
-                client,
-                knowsLeader,
-                () -> {},
-                new SplittableRandom(1),
-                (reason, message, _) -> halts.add(reason + " " + message));
+        return new Greeter(
+                        self,
+                        book,
+                        client,
+                        knowsLeader,
+                        () -> {},
+                        new SplittableRandom(1),
+                        (reason, message, _) -> halts.add(reason + " " + message))
+                .start();
     }
 
     private static PeerClient client() {

@@ -22,8 +22,8 @@ import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.rqlite.store.StoreConfig;
+import org.rqlite.store.apply.Applied;
 import org.rqlite.store.apply.AppliedState;
-import org.rqlite.store.backup.WholeCopy;
 import org.rqlite.testkit.Ports;
 
 /// A node of three in which the test is the leader: it says over the network what a leader would.
@@ -55,7 +55,7 @@ final class FollowerOfTest implements AutoCloseable {
         server = GroupServer.start(
                 new GroupServer.Parts(
                         ClientId.randomId(),
-                        new LocalRaftState(ID, new AppliedState(WholeCopy.NOTHING)),
+                        new LocalRaftState(ID, new AppliedState(Applied.NONE)),
                         _ -> new Applying(),
                         resolver,
                         new RaftCallFilter(ID, Optional::empty, (_, _) -> {}),
