@@ -20,8 +20,8 @@
       <artifactId>rqlite-api</artifactId>
     </dependency>
     <dependency>
-      <groupId>tools.jackson.core</groupId>
-      <artifactId>jackson-core</artifactId>
+      <groupId>org.rqlite</groupId>
+      <artifactId>rqlite-disco-config</artifactId>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>

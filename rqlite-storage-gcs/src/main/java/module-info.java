@@ -6,7 +6,8 @@ import org.jspecify.annotations.NullMarked;
 module org.rqlite.storage.gcs {
     requires java.net.http;
     requires org.rqlite.api;
-    requires tools.jackson.core;
+    // reads JSON
+    requires org.rqlite.disco.config;
     requires static org.jspecify;
 
     provides org.rqlite.api.storage.StorageProvider with

@@ -41,7 +41,7 @@ public final class DiscoveryConfig {
         path = "";
         faults = new Faults();
         root = this;
-        var value = json.isBlank() ? new JsonValue.Nothing() : JsonReader.read(json);
+        var value = json.isBlank() ? new JsonValue.Nothing() : JsonReader.read(json, JsonReader.CHARACTERS_MAX);
         given = !(value instanceof JsonValue.Nothing);
         members = index(topLevel(value));
     }

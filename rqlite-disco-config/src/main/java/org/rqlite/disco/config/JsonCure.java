@@ -41,10 +41,10 @@ final class JsonCure {
 
     private static Optional<String> ofPlace(JsonFault fault) {
         if (fault.isAtEnd()) return Optional.of("the text is cut off, or a quote or bracket is not closed");
-        var key = fault.context().startsWith("looking for beginning of object key");
-        var value = fault.context().startsWith("looking for beginning of value");
+        var key = fault.expected() == JsonFault.Expected.KEY;
+        var value = fault.expected() == JsonFault.Expected.VALUE;
         int character = fault.character();
-        if (character == '\'' && fault.context().equals("after top-level value")) {
+        if (character == '\'' && fault.expected() == JsonFault.Expected.END) {
             return Optional.of("the text ends with a quote of a shell, which no shell took off: give it without");
         }
         if (character == '\'' && (key || value)) return Optional.of("JSON wants double quotes");
@@ -53,7 +53,7 @@ final class JsonCure {
         if (character == '\\' && (key || value)) {
             return Optional.of("a backslash that a shell or an orchestrator left: give the text without backslashes");
         }
-        if (character == '/' && !fault.context().contains("string")) return Optional.of("JSON has no comments");
+        if (character == '/') return Optional.of("JSON has no comments");
         if ((character == '}' || character == ']') && (key || value)) {
             return Optional.of("a value is missing, or a comma stands before the closing bracket");
         }
@@ -61,7 +61,7 @@ final class JsonCure {
             return Optional.of(
                     "a key wants double quotes; a shell takes them off unless single quotes stand around the text");
         }
-        if (value || fault.context().startsWith("in literal")) return Optional.of("a text wants double quotes");
+        if (value) return Optional.of("a text wants double quotes");
         return Optional.empty();
     }
 }

@@ -1,27 +1,48 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.disco.config;
 
-import java.util.Optional;
+import tools.jackson.core.TokenStreamContext;
 
-/// The place where a text stops being JSON, in the words of Go's `encoding/json` (scanner.go), which operators search
-/// for.
+/// The place where a text stops being JSON. The most common faults have the words of Go's `encoding/json`, which
+/// operators search for.
 ///
 /// @param text the whole text
-/// @param at index of the first wrong character; its length if the text ends too early
-/// @param context what follows `invalid character 'x'`
-record JsonFault(String text, int at, String context) {
-    /// Looks for the fault of a text that is known to have one.
-    ///
-    /// @return empty if it is JSON, or deeper than [JsonReader#DEPTH_MAX]
-    static Optional<JsonFault> of(String text) {
-        var scan = new JsonScan(text);
-        if (scan.document() || scan.isTooDeep()) return Optional.empty();
-        return Optional.of(new JsonFault(text, scan.at(), scan.context()));
+/// @param at index of the first wrong character or word; the length of the text if it ends too early
+/// @param expected what should have stood there
+record JsonFault(String text, int at, Expected expected) {
+    /// What a parser looks for.
+    enum Expected {
+        VALUE(" looking for beginning of value"),
+        KEY(" looking for beginning of object key string"),
+        END(" after top-level value"),
+        OTHER("");
+
+        private final String phrase;
+
+        Expected(String phrase) {
+            this.phrase = phrase;
+        }
+    }
+
+    /// @param at where Jackson has stopped
+    /// @param within the object or array that it was reading
+    static JsonFault of(String text, long at, TokenStreamContext within) {
+        int index = Math.clamp(at, 0, text.length());
+        var before = text.substring(0, index).stripTrailing();
+        var expected = Expected.OTHER;
+        if (before.isEmpty()) expected = Expected.VALUE;
+        else if (within.inRoot()) expected = Expected.END;
+        // a control character is a fault within a string, too
+        else if (index < text.length() && text.charAt(index) >= ' ') {
+            var last = before.charAt(before.length() - 1);
+            if (last == '{' || (last == ',' && within.inObject())) expected = Expected.KEY;
+            else if (last == ':' || last == '[' || last == ',') expected = Expected.VALUE;
+        }
+        return new JsonFault(text, index, expected);
     }
 
     String message() {
-        var fault =
-                at == text.length() ? "unexpected end of JSON input" : "invalid character " + shown() + " " + context;
+        var fault = isAtEnd() ? "unexpected end of JSON input" : "invalid character " + shown() + expected.phrase;
         return fault + place() + JsonCure.of(this).map(cure -> ": " + cure).orElse("");
     }
 

@@ -9,6 +9,7 @@ import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.TokenStreamFactory;
+import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.core.json.JsonFactory;
 
 /// Turns a text into a tree within bounds; Jackson decides what is JSON, [JsonFault] says why something is not.
@@ -33,19 +34,33 @@ final class JsonReader {
         this.json = json;
     }
 
-    static JsonValue read(String text) {
-        if (text.length() > CHARACTERS_MAX) {
+    /// @throws DiscoveryConfigException if the text is no JSON, or beyond the bounds
+    static JsonValue read(String text, int charactersMax) {
+        if (text.length() > charactersMax) {
             throw new DiscoveryConfigException(
-                    "a text of " + text.length() + " characters, at most " + CHARACTERS_MAX + " are read");
+                    "a text of " + text.length() + " characters, at most " + charactersMax + " are read");
         }
         try (var json = FACTORY.createParser(ObjectReadContext.empty(), text)) {
-            var reader = new JsonReader(json);
-            var value = reader.value(reader.next());
-            if (json.nextToken() == null) return value;
-        } catch (JacksonException _) { // its message would quote the text, which may hold passwords
+            try {
+                var reader = new JsonReader(json);
+                var value = reader.value(reader.next());
+                var end = json.currentLocation().getCharOffset();
+                if (json.nextToken() == null) return value;
+                var rest = text.substring((int) end).stripLeading();
+                throw refusal(new JsonFault(text, text.length() - rest.length(), JsonFault.Expected.END));
+            } catch (StreamConstraintsException _) {
+                throw new DiscoveryConfigException(beyondBounds());
+            } catch (JacksonException e) { // its message would quote the text, which may hold passwords
+                var at = e.getLocation() == null
+                        ? text.length()
+                        : e.getLocation().getCharOffset();
+                throw refusal(JsonFault.of(text, at, json.streamReadContext()));
+            }
         }
-        throw new DiscoveryConfigException(
-                JsonFault.of(text).map(JsonFault::message).orElse(beyondBounds()));
+    }
+
+    private static DiscoveryConfigException refusal(JsonFault fault) {
+        return new DiscoveryConfigException(fault.message());
     }
 
     private static String beyondBounds() {

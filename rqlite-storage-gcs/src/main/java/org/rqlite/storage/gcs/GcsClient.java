@@ -9,10 +9,13 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.CharacterCodingException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
+import org.rqlite.api.TextEncoding;
+import org.rqlite.disco.config.JsonDocument;
 
 /// Sends requests in the name of a service account, again if the trouble may pass.
 final class GcsClient implements AutoCloseable {
@@ -70,9 +73,10 @@ final class GcsClient implements AutoCloseable {
             throw new IOException("no access token, " + refusal(answer, "error_description")
                     + ": check the key file and this machine's clock");
         }
-        var fields = JsonFields.read(answer.body());
-        token = fields.required("access_token");
-        renewal = now.plusSeconds(Long.parseLong(fields.required("expires_in")) - TOKEN_MARGIN_SECONDS);
+        var fields = json(answer.body());
+        token = required(fields, "access_token");
+        renewal = now.plusSeconds(
+                fields.whole("expires_in").orElseThrow(() -> missing("expires_in")) - TOKEN_MARGIN_SECONDS);
         return token;
     }
 
@@ -98,12 +102,31 @@ final class GcsClient implements AutoCloseable {
         }
     }
 
+    /// Reads a stream of JSON, and closes it.
+    static JsonDocument json(InputStream in) throws IOException {
+        try (in) {
+            // a page of a list has 1,000 names of 1 KB at most
+            return JsonDocument.parse(TextEncoding.decode(in.readNBytes(JsonDocument.CHARACTERS_MAX)))
+                    .orElseThrow(() -> new IOException("the text is not valid JSON"));
+        } catch (CharacterCodingException _) {
+            throw new IOException("the text is not valid JSON");
+        }
+    }
+
+    static String required(JsonDocument json, String name) throws IOException {
+        return json.text(name).orElseThrow(() -> missing(name));
+    }
+
+    private static IOException missing(String name) {
+        return new IOException(name + " is missing");
+    }
+
     private static String refusal(HttpResponse<InputStream> answer, String field) {
         var status = "status " + answer.statusCode();
         try {
             return status
-                    + JsonFields.read(answer.body())
-                            .find(field)
+                    + json(answer.body())
+                            .text(field.split("/"))
                             .map(text -> ", " + text)
                             .orElse("");
         } catch (IOException _) { // a proxy's page

@@ -22,6 +22,7 @@ import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 import org.rqlite.api.storage.Storage;
+import org.rqlite.disco.config.JsonDocument;
 
 /// The objects of a bucket whose names begin as the backup's does, up to its last slash.
 ///
@@ -49,7 +50,7 @@ record GcsStorage(GcsClient client, String bucket, String path) implements Stora
     @Override
     public void put(String name, Copy copy) throws IOException {
         var facts = "{\"name\":%s,\"crc32c\":\"%s\",\"metadata\":{\"rqlite-auto-backup-id\":\"%s\",\"%s\":\"%s\"}}"
-                .formatted(JsonFields.quoted(folder() + name), crc(copy.file()), copy.index(), SUM, copy.sha256());
+                .formatted(JsonDocument.quoted(folder() + name), crc(copy.file()), copy.index(), SUM, copy.sha256());
         var begin = client.request("/upload" + objects() + "?uploadType=resumable")
                 .header("Content-Type", "application/json; charset=UTF-8")
                 .POST(BodyPublishers.ofString(facts));
@@ -106,7 +107,8 @@ record GcsStorage(GcsClient client, String bucket, String path) implements Stora
         var facts = facts(name);
         if (facts.isEmpty()) return Optional.empty();
         return Optional.of(new Stored(
-                Instant.parse(facts.get().required("timeCreated")), facts.get().find("metadata/" + SUM)));
+                Instant.parse(GcsClient.required(facts.get(), "timeCreated")),
+                facts.get().text("metadata", SUM)));
     }
 
     @Override
@@ -114,18 +116,18 @@ record GcsStorage(GcsClient client, String bucket, String path) implements Stora
         var facts = facts(name);
         if (facts.isEmpty()) return Optional.empty();
         // the bytes that the sum is of, whatever is uploaded meanwhile
-        var query = "?alt=media&generation=" + encoded(facts.get().required("generation"));
+        var query = "?alt=media&generation=" + encoded(GcsClient.required(facts.get(), "generation"));
         var answer = client.send(client.request(object(name) + query), Set.of(NOT_FOUND));
         if (answer.statusCode() != NOT_FOUND)
-            return Optional.of(new Content(answer.body(), facts.get().find("metadata/" + SUM)));
+            return Optional.of(new Content(answer.body(), facts.get().text("metadata", SUM)));
         answer.body().close();
         throw new IOException("it was replaced at this moment: try again");
     }
 
-    private Optional<JsonFields> facts(String name) throws IOException {
+    private Optional<JsonDocument> facts(String name) throws IOException {
         var answer = client.send(client.request(object(name)), Set.of(NOT_FOUND));
         try (var body = answer.body()) {
-            return answer.statusCode() == NOT_FOUND ? Optional.empty() : Optional.of(JsonFields.read(body));
+            return answer.statusCode() == NOT_FOUND ? Optional.empty() : Optional.of(GcsClient.json(body));
         }
     }
 
@@ -133,12 +135,11 @@ record GcsStorage(GcsClient client, String bucket, String path) implements Stora
     public void list(Consumer<String> names) throws IOException {
         var first = objects() + "?delimiter=%2F&fields=nextPageToken,items(name)&prefix=" + encoded(folder());
         for (var next = Optional.of(first); next.isPresent(); ) {
-            var page = JsonFields.read(
+            var page = GcsClient.json(
                     client.send(client.request(next.get()), Set.of()).body());
-            page.values().forEach((field, name) -> {
-                if (field.matches("/items/\\d+/name")) names.accept(name.substring(folder().length()));
-            });
-            next = page.find("nextPageToken").map(token -> first + "&pageToken=" + encoded(token));
+            for (var item : page.values("items"))
+                item.text("name").ifPresent(name -> names.accept(name.substring(folder().length())));
+            next = page.text("nextPageToken").map(token -> first + "&pageToken=" + encoded(token));
         }
     }
 

@@ -18,6 +18,7 @@ import java.security.Signature;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Instant;
 import java.util.Base64;
+import org.rqlite.disco.config.JsonDocument;
 
 /// The key file of a service account, by which it proves who it is (RFC 7523).
 final class ServiceAccount {
@@ -40,13 +41,13 @@ final class ServiceAccount {
         if (!new File(path).isFile() || !new File(path).canRead())
             throw new IOException("the key file cannot be read" + cure);
         try {
-            var fields = JsonFields.read(Files.newInputStream(Path.of(path)));
+            var fields = GcsClient.json(Files.newInputStream(Path.of(path)));
             var der = Base64.getMimeDecoder()
-                    .decode(fields.required("private_key").replaceAll("-----[A-Z ]+-----", ""));
+                    .decode(GcsClient.required(fields, "private_key").replaceAll("-----[A-Z ]+-----", ""));
             return new ServiceAccount(
-                    fields.required("client_email"),
+                    GcsClient.required(fields, "client_email"),
                     KeyFactory.getInstance("RSA").generatePrivate(new PKCS8EncodedKeySpec(der)),
-                    new URI(fields.find("token_uri").orElse("https://oauth2.googleapis.com/token")));
+                    new URI(fields.text("token_uri").orElse("https://oauth2.googleapis.com/token")));
         } catch (GeneralSecurityException | IllegalArgumentException _) {
             throw new IOException("private_key is no RSA key in PKCS#8" + cure);
         } catch (IOException | URISyntaxException e) {
@@ -58,9 +59,9 @@ final class ServiceAccount {
     HttpRequest.Builder tokenRequest(Instant now) {
         var claims = "{\"iss\":%s,\"scope\":\"%s\",\"aud\":%s,\"iat\":%s,\"exp\":%s}"
                 .formatted(
-                        JsonFields.quoted(email),
+                        JsonDocument.quoted(email),
                         SCOPE,
-                        JsonFields.quoted(tokens.toString()),
+                        JsonDocument.quoted(tokens.toString()),
                         now.getEpochSecond(),
                         now.getEpochSecond() + VALID_SECONDS);
         var signed =
