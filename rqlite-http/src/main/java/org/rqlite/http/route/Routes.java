@@ -66,70 +66,49 @@ final class Routes {
     }
 
     private void route(Exchange exchange, Endpoint endpoint) {
+        if (!allowsMethod(exchange, endpoint)) return;
         switch (endpoint) {
-            case EXECUTE -> {
-                if (posts(exchange)) execute(exchange);
-            }
-            case QUERY -> {
-                if (getsOrPosts(exchange)) data.query(exchange);
-            }
-            case REQUEST -> {
-                if (posts(exchange)) data.request(exchange);
-            }
-            case BACKUP -> {
-                if (allowedText(exchange, exchange.isGet())) backup.backup(exchange);
-            }
-            case LOAD -> {
-                if (allowedText(exchange, exchange.isPost())) load.load(exchange);
-            }
-            case BOOT -> {
-                if (allowedText(exchange, exchange.isPost())) load.boot(exchange);
-            }
-            case SQL -> {
-                if (getsOrPosts(exchange)) sql.sql(exchange);
-            }
-            case STATUS -> {
-                if (gets(exchange)) status.status(exchange);
-            }
-            case NODES -> {
-                if (gets(exchange)) cluster.nodes(exchange);
-            }
-            case READYZ -> {
-                if (allowedText(exchange, exchange.isGet())) cluster.readyz(exchange);
-            }
-            case REMOVE -> {
-                if (allowedText(exchange, exchange.isDelete())) remove.remove(exchange);
-            }
+            case EXECUTE -> execute(exchange);
+            case QUERY -> data.query(exchange);
+            case REQUEST -> data.request(exchange);
+            case BACKUP -> backup.backup(exchange);
+            case LOAD -> load.load(exchange);
+            case BOOT -> load.boot(exchange);
+            case SQL -> sql.sql(exchange);
+            case STATUS -> status.status(exchange);
+            case NODES -> cluster.nodes(exchange);
+            case READYZ -> cluster.readyz(exchange);
+            case REMOVE -> remove.remove(exchange);
             case LEADER -> leader(exchange);
-            case SNAPSHOT -> {
-                if (allowedText(exchange, exchange.isPost())) snapshot.snapshot(exchange);
-            }
-            case REAP -> {
-                if (allowedText(exchange, exchange.isPost())) snapshot.reap(exchange);
-            }
-            case VERIFY -> {
-                if (getsOrPosts(exchange)) verify.verify(exchange);
-            }
+            case SNAPSHOT -> snapshot.snapshot(exchange);
+            case REAP -> snapshot.reap(exchange);
+            case VERIFY -> verify.verify(exchange);
             case LICENSES -> licenses(exchange);
-            case VARIABLES -> {
-                if (allowed(exchange, !exchange.isHead())) metrics.variables(exchange);
-            }
-            case PROFILE -> {
-                if (allowedText(exchange, !exchange.isHead())) profile.profile(exchange);
-            }
-            case METRICS -> {
-                if (allowedText(exchange, exchange.isGet())) metrics.metrics(exchange);
-            }
-            case OPENAPI -> {
-                if (gets(exchange)) openApi.openApi(exchange);
-            }
+            case VARIABLES -> metrics.variables(exchange);
+            case PROFILE -> profile.profile(exchange);
+            case METRICS -> metrics.metrics(exchange);
+            case OPENAPI -> openApi.openApi(exchange);
             case ROOT -> redirect(exchange, Status.FOUND_302);
-            case CONSOLE -> {
-                if (allowedText(exchange, exchange.isGet() || exchange.isHead())) console.serve(exchange);
-            }
+            case CONSOLE -> console.serve(exchange);
             case CONSOLE_REDIRECT -> redirect(exchange, Status.MOVED_PERMANENTLY_301);
             case OTHER -> exchange.empty(Status.NOT_FOUND_404);
         }
+    }
+
+    /// Answers a request whose method the endpoint does not take.
+    private boolean allowsMethod(Exchange exchange, Endpoint endpoint) {
+        return switch (endpoint) {
+            case EXECUTE, REQUEST -> posts(exchange);
+            case QUERY, SQL, VERIFY -> getsOrPosts(exchange);
+            case BACKUP, READYZ, METRICS -> allowedText(exchange, exchange.isGet());
+            case LOAD, BOOT, SNAPSHOT, REAP -> allowedText(exchange, exchange.isPost());
+            case STATUS, NODES, OPENAPI -> gets(exchange);
+            case REMOVE -> allowedText(exchange, exchange.isDelete());
+            case VARIABLES -> allowed(exchange, !exchange.isHead());
+            case PROFILE -> allowedText(exchange, !exchange.isHead());
+            case CONSOLE -> allowedText(exchange, exchange.isGet() || exchange.isHead());
+            case LEADER, LICENSES, ROOT, CONSOLE_REDIRECT, OTHER -> true; // these decide by themselves
+        };
     }
 
     private void execute(Exchange exchange) {
