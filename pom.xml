@@ -38,6 +38,8 @@
     <module>rqlite-security</module>
     <module>rqlite-store</module>
     <module>rqlite-http</module>
+    <module>rqlite-formation</module>
+    <module>rqlite-backup</module>
     <module>rqlite-server</module>
     <module>packaging</module>
     <module>rqlite-it</module>
@@ -75,6 +77,7 @@
     <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
     <errorprone.version>2.52.0</errorprone.version>
+    <japicmp.version>0.27.0</japicmp.version>
     <jmh.version>1.37</jmh.version>
     <jsonschema.version>1.8.2</jsonschema.version>
     <junit.version>6.1.3</junit.version>
@@ -225,6 +228,16 @@
       <dependency>
         <groupId>org.rqlite</groupId>
         <artifactId>rqlite-http</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.rqlite</groupId>
+        <artifactId>rqlite-formation</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.rqlite</groupId>
+        <artifactId>rqlite-backup</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -415,6 +428,11 @@
         <groupId>com.tngtech.archunit</groupId>
         <artifactId>archunit-junit6</artifactId>
         <version>${archunit.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.github.siom79.japicmp</groupId>
+        <artifactId>japicmp</artifactId>
+        <version>${japicmp.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.harrel</groupId>

@@ -46,8 +46,12 @@
       <artifactId>rqlite-http</artifactId>
     </dependency>
     <dependency>
-      <groupId>tools.jackson.core</groupId>
-      <artifactId>jackson-core</artifactId>
+      <groupId>org.rqlite</groupId>
+      <artifactId>rqlite-formation</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.rqlite</groupId>
+      <artifactId>rqlite-backup</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

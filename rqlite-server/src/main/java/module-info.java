@@ -13,13 +13,14 @@ module org.rqlite.server {
     // signals: the JDK has no other way to end in order with code 0
     requires jdk.unsupported;
     requires org.rqlite.api;
-    // reads the settings of backups, too
+    requires org.rqlite.backup;
+    // reads JSON
     requires org.rqlite.disco.config;
+    requires org.rqlite.formation;
     requires org.rqlite.http;
     requires org.rqlite.security;
     requires org.rqlite.store;
     requires org.slf4j;
-    requires tools.jackson.core;
     requires static org.jspecify;
 
     uses org.rqlite.api.disco.DiscoveryProvider;

@@ -4,6 +4,8 @@ package org.rqlite.server;
 import java.security.Security;
 import java.util.List;
 import org.rqlite.api.Halt;
+import org.rqlite.server.command.Launch;
+import org.rqlite.server.process.ProcessHalt;
 
 /// Starts a node.
 final class Main {
@@ -18,7 +20,6 @@ final class Main {
         Security.setProperty("networkaddress.cache.ttl", "0");
         Security.setProperty("networkaddress.cache.negative.ttl", "0");
         System.setProperty("jdk.tls.rejectClientInitiatedRenegotiation", "true"); // one handshake a connection (I10)
-        BeansOnDemand.install();
         var halt = ProcessHalt.ofThisProcess();
         Thread.setDefaultUncaughtExceptionHandler(halt::uncaught);
         try {

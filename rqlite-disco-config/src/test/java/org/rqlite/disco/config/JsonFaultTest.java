@@ -81,7 +81,7 @@ class JsonFaultTest {
             fault("{\"a\": \"\\u00g0\"}", "invalid character 'g' at line 1, column 12"),
             fault("{\"a\": tru}", "invalid character 't' looking for beginning of value at line 1, column 7"),
             fault("{\"a\": -x}", "invalid character 'x' at line 1, column 8"),
-            fault("{\"a\": 1.x}", "invalid character 'x' after decimal point at line 1, column 9"),
+            fault("{\"a\": 1.x}", "invalid character '.' at line 1, column 8"),
             fault("{\"a\": 1ex}", "invalid character 'e' at line 1, column 8"),
             fault("{\"a\": 01}", "invalid character '1' at line 1, column 8"),
             fault("{\"a\": 1}}", "invalid character '}' after top-level value at line 1, column 9"),

@@ -13,8 +13,8 @@ import org.rqlite.api.disco.CheckAndSet;
 import org.rqlite.api.disco.RegistryDiscovery;
 import org.rqlite.api.disco.RegistryDiscovery.Hold;
 import org.rqlite.disco.testkit.ConsulServer;
-import org.rqlite.disco.testkit.TakenLog;
 import org.rqlite.testkit.Eventually;
+import org.rqlite.testkit.TakenLog;
 
 /// Real Consuls that make sessions otherwise than a new one does.
 @Tag("full")

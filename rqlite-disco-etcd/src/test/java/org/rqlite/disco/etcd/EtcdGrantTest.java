@@ -14,8 +14,8 @@ import org.rqlite.api.disco.DiscoverySettings;
 import org.rqlite.api.disco.RegistryDiscovery;
 import org.rqlite.api.disco.RegistryDiscovery.Hold;
 import org.rqlite.disco.testkit.EtcdServer;
-import org.rqlite.disco.testkit.TakenLog;
 import org.rqlite.testkit.Eventually;
+import org.rqlite.testkit.TakenLog;
 
 /// Real etcds that grant logins and leases otherwise than they were asked for.
 @Tag("full")

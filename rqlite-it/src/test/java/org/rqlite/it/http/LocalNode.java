@@ -72,7 +72,18 @@ final class LocalNode implements AutoCloseable {
         Halt halt = (reason, message, cause) -> {
             throw new AssertionError(reason + " " + message, cause);
         };
-        var config = StoreConfig.of(folder, addresses).with(new StoreConfig.Identity(Optional.of(id), "v10-golden"));
+        var plain = StoreConfig.of(folder, addresses);
+        var config = new StoreConfig(
+                folder,
+                new StoreConfig.Identity(Optional.of(id), "v10-golden"),
+                addresses,
+                plain.foreignKeys(),
+                plain.forming(),
+                plain.ending(),
+                plain.raft(),
+                plain.snapshots(),
+                plain.sqlite(),
+                plain.verifyInterval());
         var metrics = new Metrics();
         var variables = new TreeMap<String, DiagnosticSource>(
                 Map.of("cmdline", () -> new Diagnostic.Items(List.of(Diagnostic.of("rqlited")))));

@@ -98,7 +98,7 @@ enum ArchitectureRule {
 
     ONLY_THE_HALT_ENDS_THE_PROCESS(noClasses()
             .that()
-            .doNotHaveFullyQualifiedName("org.rqlite.server.ProcessHalt")
+            .doNotHaveFullyQualifiedName("org.rqlite.server.process.ProcessHalt")
             .and()
             // a crash test's fault points: `kill -9` without a kill
             .doNotHaveFullyQualifiedName("org.rqlite.store.disk.FaultPoints")

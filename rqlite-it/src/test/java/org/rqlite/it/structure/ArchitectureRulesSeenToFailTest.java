@@ -238,7 +238,8 @@ class ArchitectureRulesSeenToFailTest {
         var rule = ArchitectureRule.ONLY_THE_HALT_ENDS_THE_PROCESS.rule().allowEmptyShould(true);
 
         assertThat(failures(
-                        rule, "package org.rqlite.server; final class ProcessHalt { void a() { System.exit(0); } }"))
+                        rule,
+                        "package org.rqlite.server.process; final class ProcessHalt { void a() { System.exit(0); } }"))
                 .isEmpty();
         assertThat(failures(rule, "package org.rqlite.store; final class ProcessHalt { void a() { System.exit(0); } }"))
                 .hasSize(1);

@@ -18,7 +18,9 @@ class ArchitectureTest {
                     "org.rqlite.disco.dns",
                     "org.rqlite.disco.dnssrv",
                     "org.rqlite.disco.etcd",
+                    "org.rqlite.backup",
                     "org.rqlite.engine",
+                    "org.rqlite.formation",
                     "org.rqlite.store",
                     "org.rqlite.http",
                     "org.rqlite.server");

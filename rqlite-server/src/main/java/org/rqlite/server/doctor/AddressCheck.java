@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.rqlite.server.flags.Addresses;
 import org.rqlite.server.flags.CommandLine;
-import org.rqlite.server.flags.HostPort;
+import org.rqlite.server.flags.ListenAddress;
 
 /// Whether others can reach the addresses that are advertised.
 ///
@@ -34,7 +34,7 @@ record AddressCheck(CommandLine line) implements Check {
 
     private void advertised(String port, String text, List<Finding> findings) {
         var flag = "-" + port + "-adv-addr";
-        var host = HostPort.split(text).map(HostPort::host).orElse("");
+        var host = ListenAddress.hostOf(text).orElse("");
         try {
             var addresses = host.isEmpty() ? new InetAddress[0] : InetAddress.getAllByName(host);
             if (host.isEmpty() || addresses[0].isAnyLocalAddress()) {

@@ -7,118 +7,88 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import org.rqlite.server.flags.JoinTarget;
-import org.rqlite.server.security.ApiClient;
+import org.rqlite.disco.config.JsonDocument;
+import org.rqlite.formation.join.ApiClient;
+import org.rqlite.formation.join.JoinTarget;
 
 /// What the HTTP API of a node tells of the node.
 ///
 /// @param nodeId its id
-/// @param incarnation of its data folder; empty if it does not tell, as rqlite does not
+/// @param incarnation of its data directory; empty if it does not tell, as rqlite does not
 /// @param cluster its cluster's id; empty if it is in none or does not tell
 /// @param skew how much its clock is ahead of this machine's, to the second
 record ApiVisit(String nodeId, String incarnation, String cluster, Duration skew) {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
-    private static final int ANSWER_MAX = 1024;
-    private static final int LIST_MAX = 64 * 1024; // hundreds of nodes
-    private static final Pattern ADDRESS = Pattern.compile("\"addr\"\\s*:\\s*\"([^\"\\\\]{1,300})\"");
-    private static final Pattern TEXT = Pattern.compile("\\s*\"([^\"\\\\]{0,300})\"\\s*");
+    private static final int ANSWER_SIZE_MAX = 1 << 20;
+
+    /// @param body empty unless the status is 200
+    private record Answer(Optional<JsonDocument> body, Duration skew) {
+        static final Answer NONE = new Answer(Optional.empty(), Duration.ZERO);
+
+        Optional<String> text() {
+            return body.flatMap(JsonDocument::text);
+        }
+    }
 
     /// Asks; empty if it is not the API of a node.
-    static Optional<ApiVisit> of(ApiClient client, String url) {
-        try {
-            var answered = new long[1];
-            var id = ask(client, url, "store.node_id", answered);
-            if (id.isEmpty()) return Optional.empty();
-            var skew = skew(answered[0]);
-            return Optional.of(new ApiVisit(
-                    id.get(),
-                    ask(client, url, "store.incarnation", answered).orElse(""),
-                    ask(client, url, "store.cluster_id", answered).orElse(""),
-                    skew));
-        } catch (IOException | IllegalArgumentException _) { // then it is none
-            return Optional.empty();
-        }
+    static Optional<ApiVisit> of(ApiClient client, String api) {
+        var answer = get(client, api, "/status?key=store.node_id");
+        return answer.text()
+                .map(id -> new ApiVisit(
+                        id,
+                        get(client, api, "/status?key=store.incarnation").text().orElse(""),
+                        get(client, api, "/status?key=store.cluster_id").text().orElse(""),
+                        answer.skew()));
     }
 
     /// How much the clock behind an API is ahead; a refusal tells it, too. Zero if nobody answers.
-    static Duration skew(ApiClient client, String url) {
-        var answered = new long[1];
-        try {
-            var _ = ask(client, url, "cluster.addr", answered);
-            return skew(answered[0]);
-        } catch (IOException | IllegalArgumentException _) {
-            return Duration.ZERO;
-        }
-    }
-
-    private static Duration skew(long millis) {
-        return millis == 0 ? Duration.ZERO : Duration.between(Instant.now(), Instant.ofEpochMilli(millis));
+    static Duration skew(ApiClient client, String api) {
+        return get(client, api, "/status?key=cluster.addr").skew();
     }
 
     /// The id of the leader that a node knows; empty if it knows none.
-    static Optional<String> leaderId(ApiClient client, String url) {
-        try {
-            return ask(client, url, "store.leader.node_id", new long[1]).filter(id -> !id.isEmpty());
-        } catch (IOException | IllegalArgumentException _) {
-            return Optional.empty();
-        }
+    static Optional<String> leaderId(ApiClient client, String api) {
+        return get(client, api, "/status?key=store.leader.node_id").text().filter(id -> !id.isEmpty());
     }
 
     /// The node-to-node addresses of all members that a node knows; none if it does not tell.
-    static List<String> members(ApiClient client, String url) {
-        try {
-            return get(client, url, "/nodes?nonvoters&timeout=1s", LIST_MAX, new long[1])
-                    .map(body -> ADDRESS.matcher(body).results().map(found -> found.group(1)))
-                    .map(Stream::toList)
-                    .orElse(List.of());
-        } catch (IOException | IllegalArgumentException _) {
-            return List.of();
-        }
+    static List<String> members(ApiClient client, String api) {
+        return get(client, api, "/nodes?nonvoters&timeout=1s").body().stream()
+                .flatMap(nodes -> nodes.values().stream())
+                .flatMap(node -> node.text("addr").stream())
+                .filter(address -> !address.isEmpty())
+                .toList();
     }
 
-    /// What the last comparison of all databases found, as `/debug/verify` says it; empty if nobody tells.
-    static Optional<String> verification(ApiClient client, String url) {
-        try {
-            return get(client, url, "/debug/verify", LIST_MAX, new long[1]);
-        } catch (IOException | IllegalArgumentException _) {
-            return Optional.empty();
-        }
+    /// What the last comparison of all databases found; empty if nobody tells.
+    static Optional<JsonDocument> verification(ApiClient client, String api) {
+        return get(client, api, "/debug/verify").body();
     }
 
-    private static Optional<String> ask(ApiClient client, String url, String key, long[] date) throws IOException {
-        return get(client, url, "/status?key=" + key, ANSWER_MAX, date)
-                .map(TEXT::matcher)
-                .filter(Matcher::matches)
-                .map(text -> text.group(1));
-    }
-
-    /// At the first address of the host that answers.
-    private static Optional<String> get(ApiClient client, String api, String path, int most, long[] date)
-            throws IOException {
+    /// Asks at the first address of the host that answers.
+    private static Answer get(ApiClient client, String api, String path) {
         var urls = JoinTarget.parse(api)
-                .filter(target -> target instanceof JoinTarget.Url url && !url.tls())
-                .map(target -> target.address().urls())
+                .map(target -> target instanceof JoinTarget.Url url ? url.urls() : List.of(api))
                 .orElse(List.of(api));
-        for (var url : urls.subList(0, urls.size() - 1)) {
+        for (var url : urls) {
             try {
-                return get(client, url + path, most, date);
-            } catch (IOException _) { // the next
+                return get(client, url + path);
+            } catch (IOException | IllegalArgumentException _) { // the next address may answer
             }
         }
-        return get(client, urls.getLast() + path, most, date);
+        return Answer.NONE;
     }
 
-    private static Optional<String> get(ApiClient client, String url, int most, long[] date) throws IOException {
+    private static Answer get(ApiClient client, String url) throws IOException {
         var connection = client.open(url, TIMEOUT);
         try {
             var status = connection.getResponseCode();
-            date[0] = connection.getDate();
-            if (status != 200) return Optional.empty();
+            var date = connection.getDate();
+            var skew = date == 0 ? Duration.ZERO : Duration.between(Instant.now(), Instant.ofEpochMilli(date));
+            if (status != 200) return new Answer(Optional.empty(), skew);
             try (var body = connection.getInputStream()) {
-                return Optional.of(new String(body.readNBytes(most), StandardCharsets.UTF_8));
+                var text = new String(body.readNBytes(ANSWER_SIZE_MAX), StandardCharsets.UTF_8);
+                return new Answer(JsonDocument.parse(text), skew);
             }
         } finally {
             connection.disconnect();

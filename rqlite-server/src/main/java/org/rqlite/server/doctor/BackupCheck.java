@@ -5,8 +5,8 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.rqlite.server.backup.BackupException;
-import org.rqlite.server.backup.BackupSettings;
+import org.rqlite.backup.BackupException;
+import org.rqlite.backup.BackupSettings;
 
 /// Whether a file of backup settings is right, and its storage answers. Only the former keeps every node from starting.
 ///

@@ -1,22 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.server.doctor;
 
-import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.rqlite.disco.config.JsonDocument;
+import org.rqlite.formation.join.ApiClient;
 import org.rqlite.server.flags.CommandLine;
-import org.rqlite.server.flags.HostPort;
-import org.rqlite.server.security.ApiClient;
+import org.rqlite.server.flags.ListenAddress;
 
 /// Whether the databases of all nodes were the same when they were compared last, if this node runs.
 ///
 /// @param line the flags
 /// @param client needs the permission `status`
 record DifferenceCheck(CommandLine line, ApiClient client) implements Check {
-    private static final String TEXT = "\"((?:[^\"\\\\]|\\\\.)*)\"";
-    private static final Pattern STATE = Pattern.compile("\"state\":" + TEXT);
-    private static final Pattern DIFFERENCE =
-            Pattern.compile("\"after\":%s,\"last\":%s,\"nodes\":\\[([^]]*)],\"table\":%s".formatted(TEXT, TEXT, TEXT));
     private static final String CURE =
             "no majority says which node is right: compare these rows on all nodes with level=none, take the wrong node"
                     + " out (DELETE /remove), empty its data directory and start it again with -join";
@@ -28,24 +24,33 @@ record DifferenceCheck(CommandLine line, ApiClient client) implements Check {
 
     @Override
     public List<Finding> look() {
-        var api = HostPort.split(line.word("http-adv-addr")).or(() -> HostPort.split(line.word("http-addr")));
+        var api = ListenAddress.parse(line.word("http-adv-addr")).or(() -> ListenAddress.parse(line.word("http-addr")));
         var told = api.flatMap(
                 address -> ApiVisit.verification(client, (client.isHttps() ? "https://" : "http://") + address));
         if (told.isEmpty()) return List.of(); // it does not run, or knows no leader
-        var state = STATE.matcher(told.get());
-        if (!state.find() || !state.group(1).equals("undecided")) {
+        if (!told.get().text("state").orElse("").equals("undecided")) {
             return List.of(Finding.ok(name(), "no difference between nodes is left to a person"));
         }
-        var findings = new ArrayList<Finding>();
-        DIFFERENCE.matcher(told.get()).results().forEach(found -> {
-            var after = found.group(1).isEmpty() ? "the beginning" : found.group(1);
-            var last = found.group(2).isEmpty() ? "the end" : found.group(2);
-            findings.add(Finding.error(
-                    name(),
-                    "table %s differs on %s, between the keys %s and %s"
-                            .formatted(found.group(4), found.group(3), after, last),
-                    CURE));
-        });
-        return findings;
+        return told.get().values("differences").stream().map(this::finding).toList();
+    }
+
+    private Finding finding(JsonDocument difference) {
+        var nodes = difference.values("nodes").stream()
+                .flatMap(node -> node.text().stream())
+                .map(JsonDocument::quoted)
+                .collect(Collectors.joining(","));
+        var text = "table %s differs on %s, between the keys %s and %s"
+                .formatted(
+                        shown(difference, "table", ""),
+                        nodes,
+                        shown(difference, "after", "the beginning"),
+                        shown(difference, "last", "the end"));
+        return Finding.error(name(), text, CURE);
+    }
+
+    /// Escaped, since names and keys are the users' text and go to a terminal.
+    private static String shown(JsonDocument difference, String name, String ifEmpty) {
+        var quoted = JsonDocument.quoted(difference.text(name).orElse(""));
+        return quoted.length() == 2 ? ifEmpty : quoted.substring(1, quoted.length() - 1);
     }
 }

@@ -8,11 +8,10 @@ import org.rqlite.api.disco.AddressDiscovery;
 import org.rqlite.api.disco.DiscoveryException;
 import org.rqlite.api.disco.DiscoveryProvider;
 import org.rqlite.api.disco.RegistryDiscovery;
-import org.rqlite.server.discovery.DiscoveryFlagException;
-import org.rqlite.server.discovery.OpenDiscovery;
+import org.rqlite.formation.discovery.DiscoveryFlagException;
+import org.rqlite.formation.registry.RegistryCheckup;
 import org.rqlite.server.flags.CommandLine;
-import org.rqlite.server.flags.HostPort;
-import org.rqlite.server.registry.RegistryCheckup;
+import org.rqlite.server.node.ServerConfig;
 import org.rqlite.server.security.Security;
 
 /// What the discovery service answers: addresses against the number of nodes expected, or the keys of the cluster.
@@ -29,8 +28,7 @@ record DiscoveryCheck(CommandLine line, Security security, Map<String, Discovery
     @Override
     public List<Finding> look() throws InterruptedException {
         if (line.word("disco-mode").isEmpty()) return List.of();
-        try (var discovery = OpenDiscovery.open(line, nodePort(), providers, OpenDiscovery.ENVIRONMENT)
-                .orElseThrow()) {
+        try (var discovery = ServerConfig.discovery(line, providers).orElseThrow()) {
             return switch (discovery.client()) {
                 case AddressDiscovery addresses -> addresses(addresses);
                 case RegistryDiscovery registry ->
@@ -62,9 +60,5 @@ record DiscoveryCheck(CommandLine line, Security security, Map<String, Discovery
         } else findings.add(Finding.ok(name(), text));
         findings.addAll(new Visit(name(), line, security).look(Targets.others(line, Targets.parsed(addresses))));
         return findings;
-    }
-
-    private int nodePort() {
-        return HostPort.split(line.word("raft-addr")).flatMap(HostPort::number).orElse(1);
     }
 }

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.rqlite.api.disco.DiscoveryProvider;
 import org.rqlite.api.storage.StorageProvider;
-import org.rqlite.server.backup.BackupFiles;
+import org.rqlite.backup.BackupFiles;
 import org.rqlite.server.flags.CommandLine;
 
 /// Runs all checks for one command line; starts nothing.

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.server.doctor;
 
+import org.rqlite.server.node.Obstacle;
+
 /// What a check found.
 ///
 /// @param check its name
@@ -18,5 +20,9 @@ public record Finding(String check, Severity severity, String text, String cure)
 
     static Finding error(String check, String text, String cure) {
         return new Finding(check, Severity.ERROR, text, cure);
+    }
+
+    static Finding error(String check, Obstacle obstacle) {
+        return error(check, obstacle.text(), obstacle.cure());
     }
 }

@@ -1,16 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.server.doctor;
 
-import java.io.StringWriter;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import tools.jackson.core.ObjectWriteContext;
-import tools.jackson.core.json.JsonFactory;
+import java.util.stream.Collectors;
+import org.rqlite.disco.config.JsonDocument;
 
 /// Findings as people and as programs read them.
 public final class FindingText {
-    private static final JsonFactory FACTORY = JsonFactory.builder().build();
-
     private FindingText() {}
 
     /// A line a finding.
@@ -32,20 +30,16 @@ public final class FindingText {
     /// @param findings in order
     /// @return ends with a line feed
     public static String json(List<Finding> findings) {
-        var text = new StringWriter();
-        try (var json = FACTORY.createGenerator(ObjectWriteContext.empty(), text)) {
-            json.writeStartArray();
-            for (var finding : findings) {
-                json.writeStartObject();
-                json.writeStringProperty("check", finding.check());
-                json.writeStringProperty("severity", word(finding).toLowerCase(Locale.ROOT));
-                json.writeStringProperty("text", finding.text());
-                json.writeStringProperty("cure", finding.cure());
-                json.writeEndObject();
-            }
-            json.writeEndArray();
-        }
-        return text.append('\n').toString();
+        return findings.stream().map(FindingText::json).collect(Collectors.joining(",", "[", "]\n"));
+    }
+
+    private static String json(Finding finding) {
+        var members = new LinkedHashMap<String, String>();
+        members.put("check", finding.check());
+        members.put("severity", word(finding).toLowerCase(Locale.ROOT));
+        members.put("text", finding.text());
+        members.put("cure", finding.cure());
+        return JsonDocument.object(members);
     }
 
     private static String word(Finding finding) {

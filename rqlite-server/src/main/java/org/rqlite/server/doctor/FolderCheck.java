@@ -7,7 +7,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.rqlite.server.flags.CommandLine;
-import org.rqlite.store.FolderState;
+import org.rqlite.server.node.DataDirectory;
+import org.rqlite.store.inspect.FolderState;
 
 /// The data folder: whether it can be written, who uses it, whose it is, how much room there is.
 ///
@@ -25,10 +26,10 @@ record FolderCheck(CommandLine line) implements Check {
     public List<Finding> look() throws IOException {
         if (line.dataFolder().isEmpty()) return List.of();
         var folder = Path.of(line.dataFolder()).toAbsolutePath();
-        var obstacle = DataFolder.obstacle(folder);
-        if (obstacle.isPresent()) return List.of(obstacle.get());
+        var obstacle = DataDirectory.obstacle(folder);
+        if (obstacle.isPresent()) return List.of(Finding.error(name(), obstacle.get()));
         var findings = new ArrayList<Finding>();
-        room(DataFolder.existing(folder).toFile().getUsableSpace(), folder, findings);
+        room(DataDirectory.existing(folder).toFile().getUsableSpace(), folder, findings);
         if (Files.isDirectory(folder)) state(folder, findings);
         if (findings.isEmpty()) findings.add(Finding.ok(name(), folder + " can be written"));
         return findings;

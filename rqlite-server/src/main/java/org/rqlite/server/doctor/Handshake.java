@@ -10,9 +10,9 @@ import java.util.List;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
+import org.rqlite.api.disco.HostPort;
 import org.rqlite.security.CertificateText;
 import org.rqlite.security.Tls;
-import org.rqlite.server.flags.HostPort;
 
 /// Tries TLS out, as a node would speak it.
 final class Handshake {
@@ -29,7 +29,8 @@ final class Handshake {
         try (var raw = connect(address.sockets());
                 var socket = (SSLSocket) tls.context()
                         .getSocketFactory()
-                        .createSocket(raw, tls.serverName(address.withoutZone().host()), raw.getPort(), true)) {
+                        .createSocket(
+                                raw, tls.serverName(address.host().replaceFirst("%.*", "")), raw.getPort(), true)) {
             socket.setSoTimeout(MILLIS);
             socket.setSSLParameters(tls.dialing("h2"));
             socket.startHandshake();

@@ -8,11 +8,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.rqlite.formation.join.JoinTarget;
+import org.rqlite.formation.join.PortKind;
+import org.rqlite.formation.registry.RegistryCheckup;
 import org.rqlite.server.flags.CommandLine;
-import org.rqlite.server.flags.JoinTarget;
-import org.rqlite.server.registry.RegistryCheckup;
 import org.rqlite.server.security.Security;
-import org.rqlite.store.FolderState;
+import org.rqlite.store.inspect.FolderState;
 
 /// The two keys of a cluster: whether they can be read, fit this node, and name a leader that leads; and whether its
 /// members fit this node.

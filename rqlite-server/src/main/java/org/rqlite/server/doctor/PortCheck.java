@@ -6,8 +6,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.rqlite.server.flags.CommandLine;
-import org.rqlite.server.flags.HostPort;
-import org.rqlite.store.FolderState;
+import org.rqlite.server.flags.ListenAddress;
+import org.rqlite.server.node.ListenPorts;
+import org.rqlite.store.inspect.FolderState;
 
 /// Whether the ports to listen on are free.
 ///
@@ -20,17 +21,15 @@ record PortCheck(CommandLine line) implements Check {
 
     @Override
     public List<Finding> look() throws IOException {
-        var http = HostPort.split(line.word("http-addr")).filter(PortCheck::hasPort);
-        var raft = HostPort.split(line.word("raft-addr")).filter(PortCheck::hasPort);
+        var http = ListenAddress.parse(line.word("http-addr"));
+        var raft = ListenAddress.parse(line.word("raft-addr"));
         if (http.isEmpty() || raft.isEmpty()) return List.of(); // said elsewhere
-        var closed = new ListenAddresses(http.get(), raft.get()).closed();
+        var closed = new ListenPorts(http.get(), raft.get()).closed();
         if (closed.isEmpty()) return List.of(Finding.ok(name(), "both are free"));
         if (runs()) return List.of(Finding.ok(name(), "in use, and the node of this data folder is running"));
-        return closed.stream().map(ListenAddresses.Closed::finding).toList();
-    }
-
-    private static boolean hasPort(HostPort address) {
-        return address.number().isPresent();
+        return closed.stream()
+                .map(port -> Finding.error(name(), port.obstacle()))
+                .toList();
     }
 
     private boolean runs() throws IOException {

@@ -18,7 +18,7 @@ import org.rqlite.security.Tls;
 import org.rqlite.security.TlsConfig;
 import org.rqlite.server.flags.Addresses;
 import org.rqlite.server.flags.CommandLine;
-import org.rqlite.server.flags.HostPort;
+import org.rqlite.server.flags.ListenAddress;
 import org.rqlite.server.security.Security;
 import org.rqlite.server.security.SecurityFlagException;
 
@@ -116,7 +116,7 @@ record SecurityCheck(CommandLine line, Security security, Optional<String> fault
         try {
             Handshake.withItself(
                     forNodes ? tls : Tls.read(tls.port(), trusting),
-                    HostPort.split(address).map(HostPort::host).orElse(""));
+                    ListenAddress.hostOf(address).orElse(""));
             var text = new CertificateText(tls.chain().getFirst());
             return Finding.ok(
                     name(),

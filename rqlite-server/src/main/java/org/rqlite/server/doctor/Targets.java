@@ -6,10 +6,11 @@ import java.net.UnknownHostException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.rqlite.api.disco.HostPort;
+import org.rqlite.formation.join.JoinTarget;
 import org.rqlite.server.flags.Addresses;
 import org.rqlite.server.flags.CommandLine;
-import org.rqlite.server.flags.HostPort;
-import org.rqlite.server.flags.JoinTarget;
+import org.rqlite.server.flags.ListenAddress;
 
 /// The nodes to look at.
 final class Targets {
@@ -31,15 +32,15 @@ final class Targets {
     /// All but this node itself, by whatever name: a discovery service may know it by an address, the flags by a name.
     static List<JoinTarget> others(CommandLine line, List<JoinTarget> targets) {
         var own = Addresses.own(line).stream()
-                .flatMap(address -> HostPort.split(address).stream())
+                .flatMap(address -> ListenAddress.parse(address).stream())
                 .toList();
         return targets.stream()
                 .filter(target -> own.stream().noneMatch(address -> isSame(address, target.address())))
                 .toList();
     }
 
-    private static boolean isSame(HostPort own, HostPort other) {
-        if (!own.number().equals(other.number())) return false;
+    private static boolean isSame(ListenAddress own, HostPort other) {
+        if (own.port() != other.port()) return false;
         if (own.host().equals(other.host())) return true;
         var mine = resolved(own.host());
         return resolved(other.host()).stream().anyMatch(mine::contains);

@@ -15,15 +15,16 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import org.rqlite.api.disco.HostPort;
+import org.rqlite.formation.join.ApiLookup;
+import org.rqlite.formation.join.JoinTarget;
+import org.rqlite.formation.join.Located;
+import org.rqlite.formation.join.PortKind;
 import org.rqlite.security.Tls;
 import org.rqlite.server.flags.CommandLine;
-import org.rqlite.server.flags.HostPort;
-import org.rqlite.server.flags.JoinTarget;
-import org.rqlite.server.formation.ApiLookup;
-import org.rqlite.server.formation.Located;
 import org.rqlite.server.security.Security;
-import org.rqlite.store.FolderState;
-import org.rqlite.store.NodeCard;
+import org.rqlite.store.inspect.FolderState;
+import org.rqlite.store.inspect.NodeDescription;
 
 /// Visits other nodes: their names, their ports, who is there and what time it has.
 ///
@@ -88,7 +89,7 @@ record Visit(String check, CommandLine line, Security security) {
                         ? List.of(Finding.error(
                                 check,
                                 text + " is a node-to-node port and no HTTP API",
-                                "write " + target.address() + ", or name the HTTP port"))
+                                "write " + target.address().text() + ", or name the HTTP port"))
                         : known(text);
             case HTTP -> api(target, false);
             case HTTPS -> api(target, true);
@@ -108,7 +109,7 @@ record Visit(String check, CommandLine line, Security security) {
 
     private List<Finding> known(String address) {
         try {
-            var card = NodeCard.ask(address, CARD_MAX, security.peers());
+            var card = NodeDescription.ask(address, CARD_MAX, security.peers());
             var findings = new ArrayList<>(met(address, of(card), "the node-to-node port"));
             security.peers().tls().ifPresent(tls -> findings.add(presented(tls, address)));
             return findings;
@@ -122,7 +123,7 @@ record Visit(String check, CommandLine line, Security security) {
 
     private Finding presented(Tls tls, String address) {
         try {
-            var certificate = Handshake.with(tls, HostPort.split(address).orElseThrow());
+            var certificate = Handshake.with(tls, HostPort.parse(address).orElseThrow());
             return Finding.ok(check, "%s presents %s, until %s".formatted(address, certificate, certificate.expiry()));
         } catch (IOException e) {
             return Finding.warning(
@@ -143,7 +144,7 @@ record Visit(String check, CommandLine line, Security security) {
                 .orElse(List.of());
     }
 
-    private ApiVisit of(NodeCard card) {
+    private ApiVisit of(NodeDescription card) {
         return new ApiVisit(
                 card.nodeId(),
                 card.incarnation().toString(),

@@ -46,13 +46,13 @@ public final class Addresses {
     /// @param address as it was given
     /// @return as it was given if it has not the form of one
     static String plain(String address) {
-        return HostPort.split(address).map(HostPort::toString).orElse(address);
+        return ListenAddress.parse(address).map(ListenAddress::toString).orElse(address);
     }
 
     private static String told(String address) {
-        return HostPort.split(address)
-                .map(HostPort::withoutZone)
-                .map(HostPort::toString)
+        return ListenAddress.parse(address)
+                .map(ListenAddress::withoutZone)
+                .map(ListenAddress::toString)
                 .orElse(address);
     }
 }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.rqlite.formation.join.JoinTarget;
 import org.rqlite.security.TlsMode;
 
 /// Whether flags make sense together, in rqlite's order and words. rqlite tells the first problem; here all are told.
@@ -165,7 +166,7 @@ public final class Validation {
             var own = Addresses.own(line);
             var self = join.stream()
                     .flatMap(entry -> JoinTarget.parse(entry).stream())
-                    .anyMatch(target -> own.contains(target.address().toString()));
+                    .anyMatch(target -> own.contains(target.address().text()));
             check(self, "node cannot join with itself unless bootstrapping");
             check(!line.word("auto-restore").isEmpty(), "auto-restoring cannot be used when joining a cluster");
         }
@@ -189,7 +190,7 @@ public final class Validation {
         }
         var scheme = endpoint.contains("://");
         check(scheme, "-otlp-endpoint must not include a protocol scheme");
-        check(!scheme && HostPort.split(endpoint).isEmpty(), "-otlp-endpoint is not a valid address");
+        check(!scheme && ListenAddress.hostOf(endpoint).isEmpty(), "-otlp-endpoint is not a valid address");
         check(!line.span("otlp-interval").isPositive(), "-otlp-interval must be greater than zero");
         check(
                 line.toggle("otlp-insecure") && verification,
@@ -240,9 +241,9 @@ public final class Validation {
     }
 
     private void address(String text, String notAddress, String notPort, Predicate<Integer> fits) {
-        var address = HostPort.split(text);
-        if (address.isEmpty()) problems.add(notAddress + cure(text));
-        else check(address.get().number().filter(fits).isEmpty(), notPort);
+        var port = ListenAddress.parse(text).map(ListenAddress::port);
+        if (ListenAddress.hostOf(text).isEmpty()) problems.add(notAddress + cure(text));
+        else check(port.filter(fits).isEmpty(), notPort);
     }
 
     /// What rqlite does not say: the usual mistakes with IPv6.
@@ -254,8 +255,8 @@ public final class Validation {
     }
 
     private void routable(String advertised, String name, String flag) {
-        HostPort.split(advertised)
-                .filter(HostPort::isUnspecified)
+        ListenAddress.parse(advertised)
+                .filter(ListenAddress::isUnspecified)
                 .ifPresent(address -> problems.add(
                         "advertised %s address is not routable (%s), specify it via -%s-addr or -%s-adv-addr"
                                 .formatted(name, address.host(), flag, flag)));

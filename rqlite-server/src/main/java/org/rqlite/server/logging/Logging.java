@@ -42,8 +42,6 @@ public final class Logging implements AutoCloseable {
         logging.level("org.apache.ratis.thirdparty", Level.WARNING);
         // warns on a machine without a network card, where it makes an address up
         logging.level("org.apache.ratis.thirdparty.io.netty.util.internal.MacAddressUtil", Level.OFF);
-        // says that it gets no server for its bean, see BeansOnDemand
-        logging.level("org.apache.ratis.util.JmxRegister", Level.OFF);
         // warns of each call that fails, which is said elsewhere
         logging.level("io.etcd.jetcd", Level.SEVERE);
         logging.loggers.getFirst().addHandler(handler(config.format(), out));

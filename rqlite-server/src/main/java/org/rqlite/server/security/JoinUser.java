@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.rqlite.formation.join.JoinTarget;
 import org.rqlite.security.Authorizer;
 import org.rqlite.security.Credentials;
 import org.rqlite.security.Reloaded;
 import org.rqlite.security.SecurityFileException;
 import org.rqlite.server.flags.CommandLine;
-import org.rqlite.server.flags.JoinTarget;
 
 /// Who this node is when it joins or leaves a cluster: the user of `-join-as`, or else of the first URL of `-join`
 /// that has one.

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.rqlite.formation.join.ApiClient;
 import org.rqlite.security.ApiSecurity;
 import org.rqlite.security.Authorizer;
 import org.rqlite.security.PeerSecurity;
@@ -89,7 +90,7 @@ public record Security(ApiSecurity api, PeerSecurity peers, ApiClient client, Li
         }
     }
 
-    static boolean serves(Tls tls) {
+    private static boolean serves(Tls tls) {
         return tls.config().own().isPresent();
     }
 

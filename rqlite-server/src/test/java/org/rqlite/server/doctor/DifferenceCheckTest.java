@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.rqlite.formation.join.ApiClient;
 import org.rqlite.server.flags.FlagParser;
 import org.rqlite.server.flags.ParseOutcome;
-import org.rqlite.server.formation.StubPort;
-import org.rqlite.server.security.ApiClient;
+import org.rqlite.testkit.StubPort;
 
 class DifferenceCheckTest {
     @Test
@@ -35,7 +35,7 @@ class DifferenceCheckTest {
 
     private static List<Finding> look(String answer) throws IOException {
         try (var api = StubPort.http(200, answer)) {
-            var flags = List.of("-http-addr", api.address().toString(), "data");
+            var flags = List.of("-http-addr", api.address(), "data");
             if (!(FlagParser.parse(flags) instanceof ParseOutcome.Parsed(var line))) throw new AssertionError(flags);
             return new DifferenceCheck(line, ApiClient.PLAIN).look();
         }

@@ -35,16 +35,15 @@ class WordsPropertyTest {
             }
             var address = text.toString();
 
-            HostPort.split(address).ifPresent(split -> {
-                assertThat(split.host() + split.port()).as(address).doesNotContain("[", "]");
-                assertThat(split.port()).as(address).doesNotContain(":");
-                assertThat(HostPort.split(split.toString())).as(address).contains(split);
-                split.number().ifPresent(port -> assertThat(port).isBetween(0, 65_535));
+            ListenAddress.parse(address).ifPresent(split -> {
+                assertThat(split.host()).as(address).doesNotContain("[", "]");
+                assertThat(ListenAddress.parse(split.toString())).as(address).contains(split);
+                assertThat(split.port()).isBetween(0, 65_535);
             });
             // a colon that is not the only one stands in brackets
             var colons = address.chars().filter(c -> c == ':').count();
             if (colons == 0 || (colons > 1 && !address.startsWith("["))) {
-                assertThat(HostPort.split(address)).as(address).isEmpty();
+                assertThat(ListenAddress.hostOf(address)).as(address).isEmpty();
             }
         }
     }

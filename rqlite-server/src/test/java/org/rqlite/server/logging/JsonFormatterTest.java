@@ -11,9 +11,9 @@ class JsonFormatterTest {
 
     @Test
     void anEventIsOneObjectOnOneLine() {
-        assertThat(formatter.format(LineFormatterTest.event("org.rqlite.store.Store", Level.WARNING, "told")))
+        assertThat(formatter.format(LineFormatterTest.event("org.rqlite.store.wiring.Store", Level.WARNING, "told")))
                 .isEqualTo("{\"time\":\"2026-11-24T21:42:09.999Z\",\"level\":\"WARN\",\"prefix\":\"store\","
-                        + "\"logger\":\"org.rqlite.store.Store\",\"message\":\"told\"}\n");
+                        + "\"logger\":\"org.rqlite.store.wiring.Store\",\"message\":\"told\"}\n");
     }
 
     @Test

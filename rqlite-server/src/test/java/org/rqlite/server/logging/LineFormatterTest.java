@@ -18,8 +18,8 @@ class LineFormatterTest {
 
     @ParameterizedTest
     @CsvSource({
-        "org.rqlite.server.Node, rqlited",
-        "org.rqlite.store.Store, store",
+        "org.rqlite.server.node.Node, rqlited",
+        "org.rqlite.store.wiring.Store, store",
         "org.rqlite.store.raft.RaftNode, store",
         "org.rqlite.engine.sqlite.Writer, db",
         "org.rqlite.store.disk.Recovery, snapshot",
@@ -50,7 +50,7 @@ class LineFormatterTest {
     @ParameterizedTest
     @CsvSource({"SEVERE, ERROR", "WARNING, WARN"})
     void ourPartsTellTheirLevelWhenSomethingIsWrong(String level, String name) {
-        assertThat(formatter.format(event("org.rqlite.store.Store", Level.parse(level), "told")))
+        assertThat(formatter.format(event("org.rqlite.store.wiring.Store", Level.parse(level), "told")))
                 .isEqualTo("[store] 2026/11/24 21:42:09 [" + name + "] told\n");
     }
 

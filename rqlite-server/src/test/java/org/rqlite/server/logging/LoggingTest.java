@@ -35,7 +35,6 @@ class LoggingTest {
             System.getLogger("io.helidon.webserver").log(Level.INFO, "banner");
             System.getLogger("org.rqlite.store").log(Level.DEBUG, "routine");
             LoggerFactory.getLogger("org.apache.ratis.server").info("election");
-            LoggerFactory.getLogger("org.apache.ratis.util.JmxRegister").error("no server for a bean");
             LoggerFactory.getLogger("org.apache.ratis.grpc.server.GrpcLogAppender")
                     .warn("one more entry not taken");
             LoggerFactory.getLogger("org.apache.ratis.server.impl.TransferLeadership")
@@ -49,7 +48,7 @@ class LoggingTest {
     @CsvSource({"ERROR, e", "WARN, we", "INFO, siwe", "DEBUG, sdiwe", "nonsense, siwe"})
     void theRaftLevelDecidesOnRaftAndOnTheStoresRoutine(String level, String expected) {
         try (var _ = Logging.start(new LogConfig(LogFormat.LINE, RaftLogLevel.of(level)), out)) {
-            System.getLogger("org.rqlite.store.Store").log(Level.DEBUG, "s");
+            System.getLogger("org.rqlite.store.wiring.Store").log(Level.DEBUG, "s");
             var raft = LoggerFactory.getLogger("org.apache.ratis.server");
             raft.debug("d");
             raft.info("i");

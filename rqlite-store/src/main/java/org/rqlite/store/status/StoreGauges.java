@@ -37,7 +37,7 @@ public record StoreGauges(
         metrics.level(Metric.of("rqlite_db_main_bytes", "Size of the main database file."), this::mainBytes);
         show(
                 "rqlite_disk_free_bytes",
-                "Room on the disk of the data folder.",
+                "Free space on the disk of the data directory.",
                 () -> rooms.here().freeBytes());
         show(
                 "rqlite_disk_reserve_bytes",

@@ -1,0 +1,150 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.rqlite.backup;
+
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.rqlite.api.storage.Storage;
+
+/// The backups in a storage, told from all else there by their names. Calls block: see [StorageCall].
+///
+/// @param storage closed with this
+/// @param stamped whether each has a name of its own, with the time in front
+public record Catalog(Storage storage, boolean stamped) implements AutoCloseable {
+    private static final System.Logger LOG = System.getLogger(Catalog.class.getName());
+    private static final DateTimeFormatter STAMP =
+            DateTimeFormatter.ofPattern("uuuuMMddHHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
+    private static final int STAMP_LENGTH = 14;
+    private static final int LISTED_MAX = 200_000;
+    private static final Duration SUMMARY_MAX = Duration.ofSeconds(18);
+
+    /// A backup that is there.
+    ///
+    /// @param name of its object
+    /// @param stored what the storage knows of it
+    record Entry(String name, Storage.Stored stored) {
+        boolean hasSum(String sha256) {
+            return stored.sha256().equals(Optional.of(sha256));
+        }
+    }
+
+    /// Where the settings point.
+    public String location() {
+        return storage.location(storage.name());
+    }
+
+    /// The one that was stored last.
+    Optional<Entry> newest() throws IOException {
+        var name = stamped ? newestStamped() : Optional.of(storage.name());
+        return name.isEmpty() ? Optional.empty() : find(name.get());
+    }
+
+    private Optional<Entry> find(String name) throws IOException {
+        return storage.find(name).map(stored -> new Entry(name, stored));
+    }
+
+    /// The name for a new one. It sorts last also if an earlier leader's clock was ahead.
+    ///
+    /// @param newest name of the last one; empty if none is known
+    String nextName(Instant now, String newest) {
+        if (!stamped) return storage.name();
+        var time = timeOf(newest)
+                .map(last -> last.plusSeconds(1))
+                .filter(now::isBefore)
+                .orElse(now);
+        return STAMP.format(time) + "_" + storage.name();
+    }
+
+    /// The name of the one to restore. If there is none of the kind that the settings say, one of the other kind is
+    /// better than an empty cluster.
+    private String toRestore() throws IOException {
+        if (!stamped && storage.find(storage.name()).isPresent()) return storage.name();
+        return newestStamped().orElse(storage.name());
+    }
+
+    /// Says for people which one that is. Blocks for 20 seconds at most.
+    public String summary() throws IOException {
+        return StorageCall.within(SUMMARY_MAX)
+                .run(() -> find(toRestore()))
+                .map(entry -> storage.location(entry.name()) + " is of "
+                        + entry.stored().time().truncatedTo(ChronoUnit.SECONDS))
+                .orElse("no backup yet at " + location());
+    }
+
+    /// Begins to read that one.
+    Download open() throws IOException {
+        var name = toRestore();
+        var location = storage.location(name);
+        var content = storage.get(name)
+                .orElseThrow(() -> new IOException("there is no backup, with or without a timestamp: check the name"));
+        return new Download(location, content.bytes(), content.sha256().or(() -> sumBeside(name)));
+    }
+
+    /// For a backup that was copied here, and has lost its metadata on the way.
+    private Optional<String> sumBeside(String name) {
+        try {
+            var line = storage.get(name + Storage.SUM_SUFFIX);
+            return line.isEmpty() ? Optional.empty() : Sha256.read(line.get().bytes());
+        } catch (IOException e) { // permissions that were written for rqlite may name the one object alone
+            LOG.log(Level.WARNING, "failed to read the checksum beside " + name + ": " + StorageCall.reason(e));
+            return Optional.empty();
+        }
+    }
+
+    /// Deletes those that are not to be kept, the oldest first.
+    ///
+    /// @param current stays in any case
+    /// @return how many
+    int prune(Keep keep, String current, Instant now) throws IOException {
+        if (keep instanceof Keep.All) return 0;
+        var names = stampedNames();
+        var newer = names.size();
+        var deleted = 0;
+        for (var name : names) {
+            if (keep.keeps(--newer, Duration.between(timeOf(name).orElseThrow(), now)) || name.equals(current))
+                continue;
+            storage.delete(name + Storage.SUM_SUFFIX); // first: nobody would look for it again
+            storage.delete(name);
+            deleted++;
+        }
+        return deleted;
+    }
+
+    private Optional<String> newestStamped() throws IOException {
+        return stampedNames().stream().max(Comparator.naturalOrder());
+    }
+
+    private SortedSet<String> stampedNames() throws IOException {
+        var names = new TreeSet<String>();
+        storage.list(name -> {
+            if (timeOf(name).isPresent()) names.add(name);
+            if (names.size() > LISTED_MAX) names.removeFirst();
+        });
+        return names;
+    }
+
+    private Optional<Instant> timeOf(String name) {
+        if (name.length() < STAMP_LENGTH || !name.substring(STAMP_LENGTH).equals("_" + storage.name()))
+            return Optional.empty();
+        try {
+            return Optional.of(STAMP.parse(name.substring(0, STAMP_LENGTH), Instant::from));
+        } catch (DateTimeParseException _) {
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public void close() {
+        storage.close();
+    }
+}

@@ -1,0 +1,131 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.rqlite.server.command;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.rqlite.api.Halt;
+import org.rqlite.server.flags.CommandLine;
+import org.rqlite.server.flags.FlagParser;
+import org.rqlite.server.flags.ParseOutcome;
+import org.rqlite.server.logging.Logging;
+import org.rqlite.server.node.DataDirectory;
+import org.rqlite.server.node.Obstacle;
+import org.rqlite.server.node.ServerConfig;
+import org.rqlite.server.process.ExitCode;
+import org.rqlite.store.StoreException;
+import org.rqlite.store.inspect.FolderState;
+import org.rqlite.store.recovery.PickedFile;
+import org.rqlite.store.recovery.Refounding;
+import org.rqlite.store.recovery.StoppedNode;
+
+/// `rqlited recover`: a new cluster of one node with a database that a person picks.
+///
+/// @param arguments behind the word
+/// @param output takes what was done, and what it means
+/// @param error takes the log, and what is wrong
+/// @param halt ends the process if the disk fails
+record RecoverCommand(List<String> arguments, PrintStream output, PrintStream error, Halt halt) {
+    private static final String FROM = "-from";
+    private static final String USAGE = """
+            usage: rqlited recover [-from FILE] [flags of the node] <data directory>
+
+            For a cluster that cannot go on: most of its nodes have lost their disks, or a database is lost or damaged
+            that no other node has. Makes this node the first one of a new cluster, with all that its data directory
+            holds, the log included; or with the database in FILE: your latest backup, or a db/db.sqlite of any node
+            that is stopped, this one included; a -wal beside it is read, too.
+
+            What that means:
+              - Writes that this node, or FILE, does not hold are missing. There may be writes whose client was told of
+                an error or of nothing: if that client wrote again, they are there twice.
+              - The other nodes of the old cluster do not belong to the new one: stop them, empty their data directories
+                and let them join this node. Do not do this while a majority of the old cluster still works.
+
+            FILE is only read. What the data directory held is moved into a directory within it, and nothing is deleted.
+            Of the flags only -node-id and -fk count; without them the node keeps what it had.
+            Ends with 0 if it is done, else with 1: then all is as it was.
+            """;
+
+    ExitCode run() {
+        var rest = new ArrayList<>(arguments);
+        var from = takeFrom(rest);
+        return switch (FlagParser.parse(rest)) {
+            case ParseOutcome.HelpWanted _ -> {
+                output.print(USAGE);
+                yield ExitCode.CLEAN;
+            }
+            case ParseOutcome.Misused(var message) -> misused(message);
+            case ParseOutcome.Parsed(var line) -> {
+                if (line.rest().size() != 1) yield misused("name one data directory, after the flags");
+                try (var _ = Logging.start(ServerConfig.log(line), error)) {
+                    yield recover(from, line);
+                }
+            }
+        };
+    }
+
+    private ExitCode misused(String message) {
+        error.println(message);
+        error.print(USAGE);
+        return ExitCode.USAGE;
+    }
+
+    private ExitCode recover(String from, CommandLine line) {
+        var data = Path.of(line.dataFolder()).toAbsolutePath().normalize();
+        var id = Optional.of(line.word("node-id")).filter(given -> !given.isEmpty());
+        try {
+            var obstacle = from.isEmpty() ? DataDirectory.obstacle(data) : Optional.<Obstacle>empty();
+            if (obstacle.isPresent()) {
+                throw new IOException(
+                        obstacle.get().text() + ": " + obstacle.get().cure());
+            }
+            var origin = from.isEmpty() ? new StoppedNode(data) : picked(from);
+            var done = new Refounding(data, id, line.toggle("fk")).run(origin, halt);
+            output.print("""
+                    %s is now the data directory of node %s, the only one of a new cluster, which begins with the
+                    database that was in %s
+                    What it held before is in %s: delete that once you miss nothing.
+                    Start the node as always. Stop the other nodes of the old cluster, empty their data directories, and
+                    let them join this one.
+                    """.formatted(data, done.nodeId(), from.isEmpty() ? data : from, done.replaced()));
+            return ExitCode.CLEAN;
+        } catch (StoreException | IOException e) {
+            error.println("nothing was changed: " + e.getMessage());
+            return ExitCode.START_FAILED;
+        }
+    }
+
+    /// A running node writes into its file: what is read meanwhile may be of two states.
+    private static Refounding.Origin picked(String from) throws IOException {
+        var file = Path.of(from).toAbsolutePath().normalize();
+        var folder = file.resolve("../..").normalize();
+        var holder = Files.exists(folder.resolve("node.json"))
+                ? FolderState.read(folder).holder()
+                : Optional.empty();
+        if (holder.isPresent()) {
+            throw new IOException("%s belongs to a running node, process %s: stop it, or take a backup from it"
+                    .formatted(file, holder.get()));
+        }
+        return new PickedFile(file);
+    }
+
+    /// Takes the flag and its value out.
+    private static String takeFrom(List<String> arguments) {
+        for (var i = 0; i < arguments.size(); i++) {
+            var flag = arguments.get(i).replaceFirst("^--", "-");
+            if (flag.startsWith(FROM + "=")) {
+                arguments.remove(i);
+                return flag.substring(FROM.length() + 1);
+            }
+            if (flag.equals(FROM)) {
+                arguments.remove(i);
+                return i < arguments.size() ? arguments.remove(i) : "";
+            }
+        }
+        return "";
+    }
+}

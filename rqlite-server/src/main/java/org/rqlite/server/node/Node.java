@@ -1,0 +1,216 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.rqlite.server.node;
+
+import java.io.UncheckedIOException;
+import java.lang.System.Logger.Level;
+import java.security.SecureRandom;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.rqlite.api.Halt;
+import org.rqlite.api.Peer;
+import org.rqlite.api.disco.HostPort;
+import org.rqlite.api.metrics.Metrics;
+import org.rqlite.backup.AutoBackups;
+import org.rqlite.formation.Clustering;
+import org.rqlite.formation.StopRequest;
+import org.rqlite.formation.discovery.DiscoveryFlagException;
+import org.rqlite.formation.discovery.OpenDiscovery;
+import org.rqlite.formation.join.FormationException;
+import org.rqlite.http.HttpServer;
+import org.rqlite.server.flags.CommandLine;
+import org.rqlite.server.security.Security;
+import org.rqlite.server.security.SecurityWatch;
+import org.rqlite.server.status.NetworkReport;
+import org.rqlite.server.status.ProcessMetrics;
+import org.rqlite.server.status.Program;
+import org.rqlite.server.status.StatusSources;
+import org.rqlite.store.StoreException;
+import org.rqlite.store.wiring.Store;
+
+/// A running node: its parts, in the order in which they start and stop. Several may live in one JVM.
+public final class Node implements AutoCloseable {
+    private static final System.Logger LOG = System.getLogger(Node.class.getName());
+    // lines that operators look for under the names of these parts
+    private static final System.Logger HTTP_LOG = System.getLogger("org.rqlite.http");
+    private static final System.Logger STORE_LOG = System.getLogger("org.rqlite.store");
+
+    private final ServerConfig config;
+    private final Surroundings surroundings;
+    private final Security security;
+    private final Optional<OpenDiscovery> discovery;
+    private final Clustering clustering;
+    private final AutoBackups backups;
+    private final HttpServer http;
+    private final Store store;
+    private final SecurityWatch securityWatch;
+
+    /// What a node gets from the program that runs it.
+    ///
+    /// @param program as `/status` shows it
+    /// @param plugins discovery modes and kinds of storage
+    /// @param halt is told when the node is broken
+    /// @param clock the wall clock
+    /// @param warmUp whether the node sends itself requests, so that its code is compiled before clients come
+    public record Surroundings(Program program, Plugins plugins, Halt halt, InstantSource clock, boolean warmUp) {}
+
+    private Node(ServerConfig config, Surroundings surroundings, Security security, Optional<OpenDiscovery> discovery) {
+        this.config = config;
+        this.surroundings = surroundings;
+        this.security = security;
+        this.discovery = discovery;
+        var metrics = new Metrics();
+        var clock = surroundings.clock();
+        clustering = new Clustering(config.formation().with(security.client()), discovery, surroundings.halt(), clock);
+        backups = new AutoBackups(config.backups(), surroundings.plugins()::storage, metrics, clock);
+        Preparation.run(config, security);
+
+        var raftAddress = config.addresses().raftAdvertised();
+        var voter = config.formation().self().voter();
+        var late = new LateStore(new Peer(config.nodeId().orElse(raftAddress), "", raftAddress, voter));
+        securityWatch = SecurityWatch.start(security);
+        try {
+            http = listen(late, metrics);
+            store = open(late, metrics);
+        } catch (RuntimeException e) {
+            securityWatch.close();
+            throw e;
+        }
+    }
+
+    /// Starts a node. The HTTP API answers before the store is open. The store is open when this returns, whether the
+    /// node is in a cluster or not.
+    ///
+    /// @param line flags that have passed [org.rqlite.server.flags.Validation]
+    /// @throws StartException if a part does not start; those started before are stopped again (M4)
+    /// @throws org.rqlite.server.security.SecurityFlagException if a file of users or certificates cannot be used
+    /// @throws org.rqlite.backup.BackupException if the settings of backups are wrong
+    public static Node start(CommandLine line, Surroundings surroundings) {
+        var security = Security.read(line, System.getenv());
+        var discovery = discovery(line, surroundings.plugins());
+        try {
+            return new Node(ServerConfig.of(line), surroundings, security, discovery);
+        } catch (RuntimeException e) {
+            discovery.ifPresent(OpenDiscovery::close);
+            throw e;
+        }
+    }
+
+    /// Blocks until the node is in its cluster and an automatic restore is done. HTTP answers all the while.
+    ///
+    /// @param stop ends the wait
+    /// @throws StartException if the node cannot be in a cluster, or was told to stop before
+    /// @throws org.rqlite.backup.BackupException if the restore failed, or was ended by the stop
+    public void form(StopRequest stop) {
+        store.waitsFor(clustering::waiting);
+        try {
+            clustering.start(store.formation(), store.services().cluster(), stop);
+        } catch (FormationException e) {
+            throw new StartException("clustering failure", e);
+        }
+        backups.start(store, stop::awaitOr);
+        // the clients of the warm-up have neither a password nor a certificate
+        var open =
+                !security.api().authorizer().isEnabled() && security.api().tls().isEmpty();
+        if (open && surroundings.warmUp()) http.warmUp();
+        var api = config.addresses().httpForOthers(http.address().getPort());
+        LOG.log(Level.INFO, "node HTTP API available at " + apiUrl());
+        LOG.log(
+                Level.INFO,
+                "connect using the command-line tool via 'rqlite -H " + api.host() + " -p " + api.port() + "'");
+    }
+
+    /// Stops in order: queued writes written, leadership handed over, no new requests, those under way finished, the
+    /// node removed from its cluster if it is to be, the log folded into the database file.
+    ///
+    /// Under 3 seconds when idle.
+    @Override
+    public void close() {
+        try (securityWatch) {
+            clustering.close();
+            http.stopQueue(); // while this node, or its way to the leader, is whole
+            backups.beginStop();
+            store.stepDownBeforeStop();
+            HTTP_LOG.log(Level.INFO, "closing HTTP service on " + text(http));
+            http.close();
+            backups.close();
+            store.leaveBeforeStop();
+            var id = store.services().cluster().self().id();
+            store.close();
+            STORE_LOG.log(
+                    Level.INFO,
+                    "store closed with node ID " + id + ", listening on "
+                            + config.addresses().raftAdvertised());
+        } finally {
+            discovery.ifPresent(OpenDiscovery::close);
+        }
+    }
+
+    private static Optional<OpenDiscovery> discovery(CommandLine line, Plugins plugins) {
+        try {
+            var discovery = ServerConfig.discovery(line, plugins.discovery());
+            discovery.ifPresent(open -> LOG.log(Level.INFO, "discovery mode: " + open.mode()));
+            return discovery;
+        } catch (DiscoveryFlagException e) {
+            throw new StartException("clustering failure", e);
+        }
+    }
+
+    private HttpServer listen(LateStore late, Metrics metrics) {
+        var program = surroundings.program();
+        var sources = new StatusSources(program.version(), surroundings.clock()).sources();
+        sources.put("store", late);
+        sources.put("network", new NetworkReport());
+        sources.put("cluster", StatusSources.cluster(() -> late.get().cluster().self()));
+        sources.put("mux", StatusSources.mux(config.addresses().raftBind().toString(), security.peers()));
+        clustering.status().ifPresent(status -> sources.put("disco", status));
+        sources.putAll(backups.sources());
+        ProcessMetrics.show(metrics, program);
+        SecurityWatch.show(metrics, security);
+        var parts = new HttpServer.Parts(
+                late,
+                sources,
+                program.version().version(),
+                surroundings.halt(),
+                surroundings.clock().instant(),
+                metrics,
+                ProcessMetrics.variables(program));
+        try {
+            var server = HttpServer.start(config.http(), parts, security.api());
+            HTTP_LOG.log(Level.INFO, "service listening on " + text(server));
+            return server;
+        } catch (UncheckedIOException e) {
+            throw new StartException("failed to start HTTP server", e);
+        }
+    }
+
+    private Store open(LateStore late, Metrics metrics) {
+        try {
+            var opened = Store.open(
+                    config.store(surroundings.program().version().version(), apiUrl()),
+                    new Store.Surroundings(
+                            surroundings.halt(),
+                            surroundings.clock(),
+                            new SecureRandom(),
+                            metrics,
+                            UnaryOperator.identity(),
+                            late::opening,
+                            security.peers()));
+            late.open(opened);
+            return opened;
+        } catch (RuntimeException e) {
+            http.close();
+            throw e instanceof StoreException ? new StartException("failed to open store", e) : e;
+        }
+    }
+
+    private String apiUrl() {
+        return security.api().scheme() + "://"
+                + config.addresses().httpForOthers(http.address().getPort());
+    }
+
+    private static String text(HttpServer server) {
+        var bound = server.address();
+        return HostPort.of(bound.getAddress(), bound.getPort()).text();
+    }
+}
