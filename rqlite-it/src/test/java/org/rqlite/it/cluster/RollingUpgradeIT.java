@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Test;
+import java.util.List;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.rqlite.it.Distribution;
 import org.rqlite.it.TestNode;
+import org.rqlite.testkit.Tier;
 
 /// Three nodes of an earlier build get this one, one after the other, while clients write and read through all of them.
 class RollingUpgradeIT {
@@ -17,16 +20,20 @@ class RollingUpgradeIT {
     @TempDir
     Path scratch;
 
-    @Test
-    void nodesOfAnEarlierBuildAreReplacedOneByOneUnderLoad() throws IOException {
-        var earlier =
-                Distribution.earlier("c8c3c4a", scratch.resolve("earlier")).launcher();
+    static List<String> builds() {
+        return Tier.cases("9b00674", "c8c3c4a");
+    }
+
+    @ParameterizedTest
+    @MethodSource("builds")
+    void nodesOfAnEarlierBuildAreReplacedOneByOneUnderLoad(String commit) throws IOException {
+        var earlier = Distribution.earlier(commit, scratch.resolve("earlier")).launcher();
         var seed = Long.getLong("rqlite.seed", System.nanoTime());
         try (var cluster = TestCluster.create(ClusterSpec.of(3).withFrequentSnapshots())) {
             cluster.nodes().forEach(node -> node.launcher(earlier));
             cluster.nodes().forEach(TestNode::launch);
             cluster.awaitReady();
-            assertThat(cluster.node(1).log()).contains("commit c8c3c4a");
+            assertThat(cluster.node(1).log()).contains("commit " + commit);
             try (var workload = Workload.start(cluster, CLIENTS, seed, "-Drqlite.seed=" + seed)) {
                 for (var node : cluster.nodes()) {
                     node.terminate();
@@ -34,7 +41,7 @@ class RollingUpgradeIT {
                     cluster.restart(node);
                     workload.checkEpoch(node + " upgraded");
                     var client = node.client();
-                    if (node.number() == 1) {
+                    if (node.number() == 1 && commit.equals("c8c3c4a")) {
                         // the others do not know the entry, so it must not be proposed
                         assertThat(client.ask(client.post("/debug/verify", "")))
                                 .hasValueSatisfying(answer ->
