@@ -27,8 +27,8 @@ import org.rqlite.http.HttpConfig;
 import org.rqlite.http.HttpServer;
 import org.rqlite.security.ApiSecurity;
 import org.rqlite.security.PeerSecurity;
-import org.rqlite.store.Store;
 import org.rqlite.store.StoreConfig;
+import org.rqlite.store.wiring.Store;
 import org.rqlite.testkit.Eventually;
 import org.rqlite.testkit.Ports;
 

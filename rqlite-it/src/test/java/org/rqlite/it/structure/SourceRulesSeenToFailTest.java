@@ -29,7 +29,13 @@ class SourceRulesSeenToFailTest {
                                 "Thread . sleep (5);",
                                 "TimeUnit.SECONDS.sleep(1);",
                                 "Thread::sleep; Thread\n.sleep(1)")),
+                Arguments.of(
+                        "no method over 50 lines",
+                        List.of(
+                                "class A { A() {" + "\n".repeat(50) + "} }",
+                                "class A { class B { void b() {" + "\n".repeat(50) + "} } }")),
                 Arguments.of("no null returned", List.of("return null;", "return  null ;", "if (a) return\n null;")),
+                Arguments.of("no null disguised", List.of("Optional.<A>empty()\n.orElse(null)")),
                 Arguments.of("no to-do left", List.of("// TODO", "/* FIXME: b */", "XXX later")),
                 Arguments.of("no test switched off", List.of("@Disabled", "@Disabled(\"flaky\") void a()")),
                 Arguments.of(
@@ -60,7 +66,17 @@ class SourceRulesSeenToFailTest {
                 Arguments.of("no file over 500 lines", List.of("", "a\n".repeat(500))),
                 Arguments.of(
                         "no sleep", List.of("// it sleeps here", "asleep(1)", "Thread.onSpinWait();", "sleepNanos")),
-                Arguments.of("no null returned", List.of("return nullable;", "return null == a;", "// returns null")),
+                Arguments.of(
+                        "no method over 50 lines",
+                        List.of("class A { void a() {" + "\n".repeat(49) + "} }", "class A {" + "\n".repeat(60) + "}")),
+                Arguments.of(
+                        "no null returned",
+                        List.of(
+                                "return nullable;",
+                                "return null == a;",
+                                "// returns null",
+                                "return null; // gRPC asks for it")),
+                Arguments.of("no null disguised", List.of("found.orElse(null)")),
                 Arguments.of("no to-do left", List.of("todo", "TODOS", "// what is to be done", "XXXL")),
                 Arguments.of("no test switched off", List.of("@DisabledIf", "isDisabled()", "// Disabled")),
                 Arguments.of(
@@ -132,8 +148,8 @@ class SourceRulesSeenToFailTest {
     void theServersLoggingMayUseJul() {
         assertThat(rule("no JUL but in the server's logging").scope())
                 .rejects("rqlite-server/src/main/java/org/rqlite/server/logging/Logging.java")
-                .rejects("rqlite-disco-testkit/src/main/java/org/rqlite/disco/testkit/TakenLog.java")
-                .accepts("rqlite-server/src/main/java/org/rqlite/server/Node.java");
+                .rejects("rqlite-testkit/src/main/java/org/rqlite/testkit/TakenLog.java")
+                .accepts("rqlite-server/src/main/java/org/rqlite/server/node/Node.java");
     }
 
     @Test

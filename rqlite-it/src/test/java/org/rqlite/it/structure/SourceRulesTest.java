@@ -21,6 +21,7 @@ class SourceRulesTest {
     private static final Predicate<String> OTHER_JAVA = JAVA.and(path -> !path.contains("/org/rqlite/it/structure/"));
     private static final Predicate<String> MAIN = OTHER_JAVA.and(path -> path.contains("/src/main/"));
     private static final int LINES_MAX = 500;
+    private static final int METHOD_LINES_MAX = 50;
 
     static List<SourceRule> rules() {
         return List.of(
@@ -35,7 +36,18 @@ class SourceRulesTest {
                         text -> text.lines().count() > LINES_MAX,
                         "x\n".repeat(LINES_MAX + 1)),
                 SourceRule.forbids("no sleep", OTHER_JAVA, "Thread\\s*\\.\\s*sleep|\\.sleep\\(", "Thread.sleep(1);"),
-                SourceRule.forbids("no null returned", MAIN, "return\\s+null\\s*;", "return null;"),
+                new SourceRule(
+                        "no method over 50 lines",
+                        MAIN,
+                        text -> MethodLength.longest(text) > METHOD_LINES_MAX,
+                        "class A { void a() {" + "\n".repeat(METHOD_LINES_MAX) + "} }"),
+                // unless a comment behind it says which library wants one
+                SourceRule.forbids("no null returned", MAIN, "return\\s+null\\s*;(?! // \\S)", "return null;"),
+                SourceRule.forbids(
+                        "no null disguised",
+                        MAIN,
+                        "empty\\(\\)\\s*\\.orElse\\(null\\)",
+                        "Optional.empty().orElse(null)"),
                 SourceRule.forbids("no to-do left", OTHER_JAVA, "\\b(TODO|FIXME|XXX)\\b", "// TODO later"),
                 SourceRule.forbids("no test switched off", OTHER_JAVA, "@Disabled\\b", "@Disabled void a() {}"),
                 SourceRule.forbids(
@@ -60,8 +72,7 @@ class SourceRulesTest {
 
     private static Predicate<String> notLogging() {
         // the testkit listens to what the product says
-        return MAIN.and(
-                path -> !path.contains("/org/rqlite/server/logging/") && !path.startsWith("rqlite-disco-testkit/"));
+        return MAIN.and(path -> !path.contains("/org/rqlite/server/logging/") && !path.startsWith("rqlite-testkit/"));
     }
 
     @Test
