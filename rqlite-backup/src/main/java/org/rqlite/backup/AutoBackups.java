@@ -58,7 +58,7 @@ public final class AutoBackups implements AutoCloseable {
                     work::run, Thread.ofPlatform().daemon().name("auto-restore")::start);
             await.accept(restored);
             if (!restored.isDone())
-                throw new BackupException("auto-restore canceled, the next start takes it up again");
+                throw new BackupException("auto-restore canceled, it will be tried again at the next start");
             if (restored.isCompletedExceptionally() && restored.exceptionNow() instanceof BackupException e) throw e;
             restored.join();
         });

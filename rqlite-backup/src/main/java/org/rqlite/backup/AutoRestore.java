@@ -73,12 +73,12 @@ record AutoRestore(BackupSettings settings, Restore restore, RestoreReport repor
             return true;
         } catch (InvalidDatabaseException e) {
             throw new BackupException("failed to preload auto-restore data from " + from + ": " + e.getMessage()
-                    + ": name another backup, rqlited backup verify tells which are whole");
+                    + ": choose another backup, and check it with rqlited backup verify");
         } catch (DatabaseException e) {
             if (attempt == LOADS_MAX || e instanceof RequestTooLargeException)
                 throw new BackupException("failed to auto-restore from " + from + ": " + e.getMessage());
             report.waiting();
-            LOG.log(Level.WARNING, "auto-restore was broken off, whoever leads tries again: " + e.getMessage());
+            LOG.log(Level.WARNING, "auto-restore was interrupted, the leader will try again: " + e.getMessage());
             return false;
         }
     }

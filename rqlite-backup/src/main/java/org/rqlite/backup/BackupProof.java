@@ -66,7 +66,7 @@ public record BackupProof(BackupSource source, Duration timeout, Path scratch, P
                     out.write(bytes, offset, length);
                 } catch (IOException e) {
                     throw new SinkClosedException("cannot write " + file + ", " + StorageCall.reason(e)
-                            + ": set TMPDIR to a directory with room");
+                            + ": set TMPDIR to a directory with enough free space");
                 }
             });
         }
@@ -78,6 +78,8 @@ public record BackupProof(BackupSource source, Duration timeout, Path scratch, P
         output.println("tables       " + tables.size());
         output.println("rows         " + rows);
         tables.forEach((name, count) -> output.printf("%11s  %s%n", count, name.replaceAll("\\p{Cc}", "?")));
-        if (rows == 0) throw new BackupException("the backup is whole, but holds no rows: is it of the right cluster?");
+        if (rows == 0)
+            throw new BackupException(
+                    "the backup is intact, but holds no rows: check that it is from the right cluster");
     }
 }

@@ -37,7 +37,7 @@ public record BackupSource(Map<String, StorageProvider> kinds) {
             if (settings.isPresent()) return read(new Catalog(kind.open(new OfUrl(settings.get())), false), sink);
         }
         throw new IOException(
-                "no kind of storage reads such a URL, this installation has " + new TreeSet<>(kinds.keySet())
+                "no storage type supports this URL, this installation has " + new TreeSet<>(kinds.keySet())
                         + ": give a path, s3://BUCKET/KEY, gs://BUCKET/NAME or https://HOST/PATH");
     }
 

@@ -39,11 +39,12 @@ final class SettingsFile {
     static BackupSettings read(Path file, Use use, Map<String, StorageProvider> kinds) {
         try (var in = Files.newInputStream(file)) {
             var bytes = in.readNBytes(BYTES_MAX + 1);
-            if (bytes.length > BYTES_MAX) throw new IOException("it is longer than 1 MB: name the file of settings");
+            if (bytes.length > BYTES_MAX)
+                throw new IOException("it is longer than 1 MB: give the path of the settings file");
             var text = Variables.expand(TextEncoding.decode(bytes), Variables.ENVIRONMENT);
             return read(DiscoveryConfig.parse(text), use, kinds);
         } catch (CharacterCodingException _) {
-            throw new BackupException(file + ": it is no text in UTF-8 or UTF-16");
+            throw new BackupException(file + ": it is not UTF-8 or UTF-16 text");
         } catch (IOException | DiscoveryConfigException e) {
             throw new BackupException(file + ": " + StorageCall.reason(e));
         }

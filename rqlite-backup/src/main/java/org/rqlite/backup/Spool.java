@@ -40,8 +40,8 @@ record Spool(Backups backups, Holdings holdings, BackupSettings.Uploads settings
                 var why = calledOff.get();
                 if (why.isPresent()) throw new SinkClosedException(why.get());
                 if (holdings.spareBytes() < MARGIN_BYTES)
-                    throw new SinkClosedException(
-                            "no room for the copy in " + holdings.scratch() + ": make room on that disk");
+                    throw new SinkClosedException("not enough disk space for the copy in " + holdings.scratch()
+                            + ": free some space on that disk");
                 try {
                     out.write(bytes, offset, length);
                 } catch (IOException e) {

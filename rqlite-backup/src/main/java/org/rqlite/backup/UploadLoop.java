@@ -97,10 +97,11 @@ final class UploadLoop {
     /// Makes the last upload if this node led; to be called once it takes no more writes.
     void finish() {
         var end = System.nanoTime() + LAST_MAX.toNanos();
-        var late = "a stop waits " + GoDuration.format(LAST_MAX) + " for the last upload, the backup before it stays";
+        var late = "shutdown waits at most " + GoDuration.format(LAST_MAX)
+                + " for the last upload, so the previous backup remains the latest";
         try {
             if (!worker.join(owesLast ? LAST_MAX : END_MAX)) {
-                Uploader.LOG.log(Level.WARNING, "a copy does not end, stopping without a last upload");
+                Uploader.LOG.log(Level.WARNING, "a backup copy did not finish in time, stopping without a last upload");
             } else if (owesLast) {
                 var last = Thread.ofPlatform()
                         .daemon()

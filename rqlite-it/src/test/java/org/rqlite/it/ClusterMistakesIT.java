@@ -51,7 +51,7 @@ class ClusterMistakesIT {
         var node = three.getFirst();
 
         node.launchWith("-bootstrap-expect", "3", "-join", node.raft())
-                .awaitLog("-join names only this node, [" + node.raft() + "]: it tells nobody of itself");
+                .awaitLog("-join names only this node, [" + node.raft() + "]: it contacts no other node");
     }
 
     @Tag("full")
@@ -75,7 +75,7 @@ class ClusterMistakesIT {
 
             twin.launchWith("-bootstrap-expect", "2", "-join", list)
                     .awaitLog("node id 1 is also the id of the node at "
-                            + three.getFirst().raft() + ": give each node an own -node-id");
+                            + three.getFirst().raft() + ": give each node its own -node-id");
         }
     }
 
@@ -91,7 +91,7 @@ class ClusterMistakesIT {
     void aNodeToNodePortWrittenAsAUrl() {
         three.get(1)
                 .launchWith("-join", "http://" + founder.raft())
-                .awaitLog("http://" + founder.raft() + " is a node-to-node port and no HTTP API: write it as "
+                .awaitLog("http://" + founder.raft() + " is a node-to-node port, not an HTTP API: write it as "
                         + founder.raft() + ", or name the HTTP port");
     }
 
@@ -118,7 +118,7 @@ class ClusterMistakesIT {
         assertThat(node.awaitExit()).isEqualTo(1);
         assertThat(node.log())
                 .contains("clustering failure: node is the only node in a single-node cluster, joining other clusters"
-                        + " not supported: to move this node, give it an empty data folder");
+                        + " not supported: to move this node, give it an empty data directory");
     }
 
     @Tag("full")

@@ -111,7 +111,7 @@ class CommandLineIT {
         assertThat(refusal("-raft-addr", "192.0.2.7:4002"))
                 .startsWith(
                         "failed to open store: cannot listen on 192.0.2.7:4002, the address of -raft-addr: this machine")
-                .endsWith("tell others the rest by -raft-adv-addr");
+                .endsWith("set the address that others use with -raft-adv-addr");
     }
 
     @Test

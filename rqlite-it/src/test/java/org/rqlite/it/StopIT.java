@@ -95,7 +95,7 @@ class StopIT {
 
             assertThat(renamed.awaitExit()).isEqualTo(1);
 
-            assertThat(renamed.log()).contains("-node-id n2 is not the id of the data folder", "belongs to node n1");
+            assertThat(renamed.log()).contains("-node-id n2 is not the id of the data directory", "belongs to node n1");
         }
     }
 

@@ -46,7 +46,7 @@ final class CredentialsFile {
         } catch (JacksonException e) {
             var at = e.getLocation();
             var place = at == null ? "" : " at line %d, column %d".formatted(at.getLineNr(), at.getColumnNr());
-            throw new SecurityFileException(file, "is no JSON" + place + ": " + FORM);
+            throw new SecurityFileException(file, "is not valid JSON" + place + ": " + FORM);
         }
     }
 
@@ -64,8 +64,8 @@ final class CredentialsFile {
             if (!user.password().isHashed()) plain.add(name);
         });
         if (!plain.isEmpty())
-            warn("has the plain passwords of " + String.join(", ", plain)
-                    + ": rqlited hash-password makes a hash to put there");
+            warn("has plain-text passwords for " + String.join(", ", plain)
+                    + ": replace them with hashes from rqlited hash-password");
         return new Users(everybody, Map.copyOf(users), List.copyOf(warnings));
     }
 
@@ -99,10 +99,12 @@ final class CredentialsFile {
             throw new SecurityFileException(file, "has no username in the entry of line " + line + ": " + FORM);
         if (name.contains(":"))
             throw new SecurityFileException(
-                    file, "has a colon in the username of line " + line + ": HTTP cannot send that, choose another");
+                    file,
+                    "has a colon in the username of line " + line
+                            + ": HTTP basic authentication cannot send it, so choose another username");
         var who = "user " + name + " in line " + line;
         if (name.equals(EVERYBODY)) {
-            if (!password.isEmpty()) warn("has a password for " + who + ": nobody is asked for it");
+            if (!password.isEmpty()) warn("has a password for " + who + ": the password is ignored");
         } else if (password.isEmpty()) {
             throw new SecurityFileException(
                     file,
@@ -110,7 +112,8 @@ final class CredentialsFile {
         } else if (new Password(password).isDamaged()) {
             throw new SecurityFileException(
                     file,
-                    "has no whole bcrypt hash of cost 4 to 16 for " + who + ": make one with rqlited hash-password");
+                    "does not have a complete bcrypt hash of cost 4 to 16 for " + who
+                            + ": make one with rqlited hash-password");
         }
     }
 
@@ -128,9 +131,9 @@ final class CredentialsFile {
     }
 
     private String text() {
-        expect(json.currentToken() == JsonToken.VALUE_STRING, "a text in quotes");
+        expect(json.currentToken() == JsonToken.VALUE_STRING, "a string in quotes");
         var text = json.getString();
-        expect(text.getBytes(StandardCharsets.UTF_8).length <= Credentials.BYTES_MAX, "a text of at most 1024 bytes");
+        expect(text.getBytes(StandardCharsets.UTF_8).length <= Credentials.BYTES_MAX, "a string of at most 1024 bytes");
         return text;
     }
 

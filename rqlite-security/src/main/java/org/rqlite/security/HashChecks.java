@@ -52,7 +52,7 @@ final class HashChecks {
 
     private static void enter(Semaphore turn) throws InterruptedException {
         if (!turn.tryAcquire(WAIT_MAX.toNanos(), TimeUnit.NANOSECONDS)) {
-            throw new OverloadedException("too many passwords wait to be checked: try again");
+            throw new OverloadedException("too many password checks are waiting: try again");
         }
     }
 }

@@ -57,7 +57,7 @@ final class Pem {
             return (X509Certificate)
                     CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(encoded));
         } catch (CertificateException | RuntimeException _) { // the JDK's parser trusts some lengths
-            throw new SecurityFileException(file, "has a damaged certificate: copy it anew");
+            throw new SecurityFileException(file, "has a damaged certificate: copy the file again");
         }
     }
 
@@ -103,11 +103,12 @@ final class Pem {
 
     private byte[] bytes(MatchResult block) {
         if (block.group(3).isEmpty())
-            throw new SecurityFileException(file, "ends within a " + block.group(1) + ": copy it anew");
+            throw new SecurityFileException(
+                    file, "ends in the middle of a " + block.group(1) + ": copy the file again");
         try {
             return Base64.getMimeDecoder().decode(block.group(2));
         } catch (IllegalArgumentException _) {
-            throw new SecurityFileException(file, "has a damaged " + block.group(1) + ": copy it anew");
+            throw new SecurityFileException(file, "has a damaged " + block.group(1) + ": copy the file again");
         }
     }
 

@@ -114,9 +114,10 @@ public final class Reloaded<T> implements Supplier<T> {
         } catch (NoSuchFileException _) {
             throw new SecurityFileException(file, "does not exist");
         } catch (AccessDeniedException _) {
-            throw new SecurityFileException(file, "may not be read: let the user that runs the node read it");
+            throw new SecurityFileException(
+                    file, "is not readable: give read permission to the user that runs the node");
         } catch (CharacterCodingException _) {
-            throw new SecurityFileException(file, "is no text: save it as UTF-8, certificates and keys as PEM");
+            throw new SecurityFileException(file, "is not a text file: save it as UTF-8, certificates and keys as PEM");
         } catch (IOException e) {
             throw new SecurityFileException(file, "cannot be read: " + e.getMessage());
         }

@@ -178,7 +178,7 @@ public final class Tls {
                     .orElseThrow(() -> new SecurityFileException(
                             pair.key(),
                             "is not the key of the first certificate in " + pair.certificate()
-                                    + ": give the two that were made together"));
+                                    + ": give a certificate and key that match"));
         }
     }
 }

@@ -69,13 +69,13 @@ class AuthorizerTest {
             value = {
                 "`` | should have an array",
                 "{'password':'hush'} | should have an array",
-                "[{'username':'a','password':hush}] | is no JSON at line 1",
-                "[{'username':'a','password':'hush'} | is no JSON",
+                "[{'username':'a','password':hush}] | is not valid JSON at line 1",
+                "[{'username':'a','password':'hush'} | is not valid JSON",
                 "[{'username':'a','password':'hush'},{'username':'b'}] | has no password for user b",
                 "[{'password':'hush'}] | has no username",
                 "[{'username':'a:hush','password':'x'}] | has a colon",
-                "[{'username':'a','password':'$2a$10$hush'}] | no whole bcrypt hash",
-                "[{'username':'a','password':1234}] | a text in quotes",
+                "[{'username':'a','password':'$2a$10$hush'}] | does not have a complete bcrypt hash",
+                "[{'username':'a','password':1234}] | a string in quotes",
                 "[{'username':'*','perms':'all'}] | an array of permissions",
                 "[][] | should have its end"
             })
@@ -97,7 +97,7 @@ class AuthorizerTest {
                         "has the unknown permission \"querry\" in line 1, which does nothing: did you mean query?",
                         "has the unknown key \"perm\" in line 2, which does nothing: did you mean perms?",
                         "names user bob again in line 2: only the last entry counts",
-                        "has the plain passwords of bob: rqlited hash-password makes a hash to put there");
+                        "has plain-text passwords for bob: replace them with hashes from rqlited hash-password");
         assertThat(mayQuery(authorizer, "b")).isFalse();
     }
 

@@ -117,7 +117,7 @@ class TlsTest {
                 one.certificate(),
                 "does not exist",
                 folder.resolve("none"),
-                "ends within",
+                "ends in the middle of",
                 Files.writeString(folder.resolve("cut"), text.substring(0, 99)),
                 "holds an encrypted key",
                 Files.writeString(folder.resolve("locked"), text.replace("PRIVATE", "ENCRYPTED PRIVATE")));
@@ -148,7 +148,7 @@ class TlsTest {
             }
         }
 
-        assertThat(faults).containsExactly(folder + " has a damaged certificate: copy it anew");
+        assertThat(faults).containsExactly(folder + " has a damaged certificate: copy the file again");
     }
 
     @Test

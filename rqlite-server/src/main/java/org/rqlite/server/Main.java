@@ -26,7 +26,7 @@ final class Main {
             ProcessHalt.exit(new Launch(List.of(arguments), System.out, System.err, halt).run());
         } catch (RuntimeException e) {
             // threads of the parts would keep half a node alive
-            halt.halt(Halt.Reason.DEFECT, "the node did not start or stop in order", e);
+            halt.halt(Halt.Reason.DEFECT, "the node did not start or stop cleanly", e);
         }
     }
 }

@@ -109,7 +109,7 @@ class DamagedFolderTest {
     void refusesADatabaseWithoutItsLog() throws IOException {
         Files.move(data.resolve("raft"), temp.resolve("elsewhere"));
 
-        refuses("the log is missing", "put the folder back");
+        refuses("the log is missing", "put the directory back");
     }
 
     @Test
@@ -169,7 +169,7 @@ class DamagedFolderTest {
         var file = data.resolve("node.json");
         Files.writeString(file, Files.readString(file).replace("\"n1\"", "\"n7\""));
 
-        refuses("-node-id n1 is not the id of the data folder", "start with -node-id n7");
+        refuses("-node-id n1 is not the id of the data directory", "start with -node-id n7");
     }
 
     private void refuses(String... texts) {

@@ -164,7 +164,7 @@ class FormationTest {
                     .isInstanceOfSatisfying(
                             Readiness.NoLeader.class,
                             missing -> assertThat(missing.reason())
-                                    .endsWith("only this node's own address was given: name the others, too")));
+                                    .endsWith("only this node's own address was given: list the other nodes too")));
         }
     }
 

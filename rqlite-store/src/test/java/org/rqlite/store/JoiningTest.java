@@ -214,7 +214,7 @@ class JoiningTest {
                 .isInstanceOfSatisfying(
                         Formation.JoinOutcome.Refused.class,
                         refused ->
-                                assertThat(refused.reason()).contains("node id n1", "give each node an own -node-id"));
+                                assertThat(refused.reason()).contains("node id n1", "give each node its own -node-id"));
         assertThat(twin.store().formation().stage()).isEqualTo(new Formation.Stage.Outside());
     }
 
@@ -238,7 +238,7 @@ class JoiningTest {
                 .isInstanceOfSatisfying(
                         Formation.JoinOutcome.Refused.class,
                         refused -> assertThat(refused.reason())
-                                .contains("already member of another cluster", "empty data folder"));
+                                .contains("already member of another cluster", "empty data directory"));
     }
 
     @Test

@@ -37,20 +37,20 @@ import org.rqlite.testkit.Eventually;
 class LoadTest {
     private static final String ROWS = "SELECT count(*)||' '||sum(length(x)) FROM u";
     private static final Map<String, UnaryOperator<Path>> FAULTS = Map.ofEntries(
-            Map.entry("is too short, the least is 512", file -> DatabaseFiles.cut(file, 500)),
+            Map.entry("is too short, the minimum is 512", file -> DatabaseFiles.cut(file, 500)),
             Map.entry("SQLite format 3 in another case", file -> DatabaseFiles.overwrite(file, 0, 's')),
-            Map.entry("page size 3 is none", file -> DatabaseFiles.overwrite(file, 16, 0, 3)),
-            Map.entry("page size 0 is none", file -> DatabaseFiles.overwrite(file, 16, 0, 0)),
-            Map.entry("versions 9 and 1 of the file format", file -> DatabaseFiles.overwrite(file, 18, 9)),
-            Map.entry("versions 1 and 9 of the file format", file -> DatabaseFiles.overwrite(file, 19, 9)),
+            Map.entry("page size 3 is not a valid", file -> DatabaseFiles.overwrite(file, 16, 0, 3)),
+            Map.entry("page size 0 is not a valid", file -> DatabaseFiles.overwrite(file, 16, 0, 0)),
+            Map.entry("file format versions are 9 and 1", file -> DatabaseFiles.overwrite(file, 18, 9)),
+            Map.entry("file format versions are 1 and 9", file -> DatabaseFiles.overwrite(file, 19, 9)),
             Map.entry("payload fractions other than", file -> DatabaseFiles.overwrite(file, 22, 33)),
             Map.entry(
-                    "its texts are in UTF-16",
+                    "its text encoding is UTF-16",
                     file -> DatabaseFiles.make(
                             file.resolveSibling("wide"), "PRAGMA encoding='UTF-16le'", "CREATE TABLE v(x)")),
-            Map.entry("no whole number of pages", file -> DatabaseFiles.cut(file, 4096 * 5 + 17)),
-            Map.entry("it is cut off or goes on", file -> DatabaseFiles.cut(file, 4096 * 5)),
-            Map.entry("goes on", file -> DatabaseFiles.overwrite(file, size(file) + 4095, 1)),
+            Map.entry("not a whole number of pages", file -> DatabaseFiles.cut(file, 4096 * 5 + 17)),
+            Map.entry("it is cut off or has extra data", file -> DatabaseFiles.cut(file, 4096 * 5)),
+            Map.entry("has extra data", file -> DatabaseFiles.overwrite(file, size(file) + 4095, 1)),
             Map.entry("Tree 2 page 4", file -> DatabaseFiles.overwrite(file, 4096 * 3, 77, 77, 77, 77)),
             Map.entry("malformed", file -> DatabaseFiles.overwrite(file, 100, 99)));
 
@@ -152,7 +152,7 @@ class LoadTest {
     @MethodSource("faults")
     void aFileThatIsNoWholeDatabaseIsRefusedAndChangesNothing(String fault) throws Exception {
         var file = FAULTS.get(fault).apply(DatabaseFiles.ofRows(folder.resolve("file"), 40));
-        var told = fault.startsWith("SQLite format") ? "it does not begin as a database" : fault;
+        var told = fault.startsWith("SQLite format") ? "it does not begin with a SQLite 3 header" : fault;
 
         assertThatThrownBy(() -> load(file))
                 .isInstanceOf(InvalidDatabaseException.class)

@@ -66,7 +66,7 @@ class OutsiderTest {
                         .isEqualTo(SnapshotResult.NOT_YET);
             }
 
-            assertThat(log.about("another program reads the database file"))
+            assertThat(log.about("another program is reading the database file"))
                     .singleElement()
                     .asString()
                     .contains("process " + outsider.pid() + " (java)");

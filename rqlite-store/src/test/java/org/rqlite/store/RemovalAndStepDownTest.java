@@ -118,7 +118,7 @@ class RemovalAndStepDownTest {
         try (var log = new TakenLog("org.rqlite.store.membership.RemovalAndStepDown")) {
             other(leader, gone).store().services().cluster().remove("nobody:4002", WAIT);
             assertThat(log.about("INFO: "))
-                    .containsExactly("asked to remove node nobody:4002, which is no member: nothing was changed");
+                    .containsExactly("asked to remove node nobody:4002, which is not a member: nothing was changed");
             assertThat(StoreCluster.memberIds(leader)).hasSize(3);
 
             other(leader, gone).store().services().cluster().remove(gone.address(), WAIT);

@@ -173,7 +173,7 @@ class StoreRestartTest {
 
         assertThatThrownBy(new TestNode(folder)::start)
                 .isInstanceOf(StoreException.class)
-                .hasMessageContaining(other + " belongs to another cluster");
+                .hasMessageContaining(other + " belongs to a different cluster");
     }
 
     @Test

@@ -76,7 +76,7 @@ public final class DiscoveryConfig {
     /// @param name the key
     /// @return what stands there; empty if absent, `null` or `""`
     public Optional<String> text(String name) {
-        return value(name, "a text in double quotes", value -> switch (value) {
+        return value(name, "a string in double quotes", value -> switch (value) {
                     case JsonValue.Text text -> Optional.of(text.text());
                     default -> Optional.<String>empty();
                 })
@@ -97,7 +97,7 @@ public final class DiscoveryConfig {
     /// @param name the key
     /// @return in the order given; empty if absent or `null`
     public List<String> texts(String name) {
-        return value(name, "an array of texts, such as [\"a\", \"b\"]", value -> switch (value) {
+        return value(name, "an array of strings, such as [\"a\", \"b\"]", value -> switch (value) {
                     case JsonValue.Items items -> textsOf(items);
                     default -> Optional.<List<String>>empty();
                 })
@@ -186,7 +186,7 @@ public final class DiscoveryConfig {
     /// @param name the key
     /// @return the bytes; empty if absent, `null` or `""`
     public Optional<Bytes> base64(String name) {
-        return value(name, "a text in base64", value -> switch (value) {
+        return value(name, "a base64 string", value -> switch (value) {
                     case JsonValue.Text(String text) -> decoded(text);
                     default -> Optional.<Bytes>empty();
                 })
@@ -246,8 +246,9 @@ public final class DiscoveryConfig {
             case JsonValue.Members(var found) -> found;
             case JsonValue.Nothing _ -> List.of();
             case JsonValue.Text _ ->
-                throw new DiscoveryConfigException("must be a JSON object such as {\"name\": \"rqlite\"}, found a text:"
-                        + " give it without the double quotes around it");
+                throw new DiscoveryConfigException(
+                        "must be a JSON object such as {\"name\": \"rqlite\"}, found a string: give it"
+                                + " without the double quotes around it");
             default ->
                 throw new DiscoveryConfigException(
                         "must be a JSON object such as {\"name\": \"rqlite\"}, found " + value.kind());

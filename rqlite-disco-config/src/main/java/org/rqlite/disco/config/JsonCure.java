@@ -26,11 +26,11 @@ final class JsonCure {
         if (fault.isAtEnd()) return Optional.empty();
         int character = fault.character();
         if (character == '\'' || character == '`') {
-            return Optional.of("the text begins with a quote of a shell, which no shell took off: give it without "
-                    + "the quotes around it, such as {\"name\": \"rqlite\"}");
+            return Optional.of("the text begins with a shell quote that was not removed: give it without the"
+                    + " quotes around it, such as {\"name\": \"rqlite\"}");
         }
         if (character == '\\') {
-            return Optional.of("the text begins with a backslash that a shell or an orchestrator left: "
+            return Optional.of("the text begins with a backslash left over from shell or orchestrator escaping: "
                     + "give it without backslashes, such as {\"name\": \"rqlite\"}");
         }
         if (TYPOGRAPHIC.indexOf(character) >= 0) {
@@ -45,23 +45,24 @@ final class JsonCure {
         var value = fault.expected() == JsonFault.Expected.VALUE;
         int character = fault.character();
         if (character == '\'' && fault.expected() == JsonFault.Expected.END) {
-            return Optional.of("the text ends with a quote of a shell, which no shell took off: give it without");
+            return Optional.of("the text ends with a shell quote that was not removed: remove the quote");
         }
-        if (character == '\'' && (key || value)) return Optional.of("JSON wants double quotes");
+        if (character == '\'' && (key || value)) return Optional.of("JSON requires double quotes");
         if (TYPOGRAPHIC.indexOf(character) >= 0)
-            return Optional.of("JSON wants plain double quotes, not typographic ones");
+            return Optional.of("JSON requires plain double quotes, not typographic ones");
         if (character == '\\' && (key || value)) {
-            return Optional.of("a backslash that a shell or an orchestrator left: give the text without backslashes");
+            return Optional.of(
+                    "a backslash is left over from shell or orchestrator escaping: give the text without backslashes");
         }
         if (character == '/') return Optional.of("JSON has no comments");
         if ((character == '}' || character == ']') && (key || value)) {
-            return Optional.of("a value is missing, or a comma stands before the closing bracket");
+            return Optional.of("a value is missing, or there is a comma before the closing bracket");
         }
         if (key) {
             return Optional.of(
-                    "a key wants double quotes; a shell takes them off unless single quotes stand around the text");
+                    "a key must be in double quotes; a shell removes them unless the whole text is in single quotes");
         }
-        if (value) return Optional.of("a text wants double quotes");
+        if (value) return Optional.of("a string must be in double quotes");
         return Optional.empty();
     }
 }

@@ -34,7 +34,7 @@ sealed interface JsonValue {
         return switch (this) {
             case Members _ -> "an object";
             case Items _ -> "an array";
-            case Text _ -> "a text";
+            case Text _ -> "a string";
             case Whole _ -> "a number";
             case Fraction _ -> "a number with a fraction";
             case Toggle _ -> "true or false";

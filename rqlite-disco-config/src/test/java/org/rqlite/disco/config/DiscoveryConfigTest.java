@@ -80,10 +80,10 @@ class DiscoveryConfigTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            {"k": 12345}          | k must be a text in double quotes, found a number
-            {"k": true}           | k must be a text in double quotes, found true or false
-            {"k": {"a": 1}}       | k must be a text in double quotes, found an object
-            {"k": ["s3cret"]}     | k must be a text in double quotes, found an array
+            {"k": 12345}          | k must be a string in double quotes, found a number
+            {"k": true}           | k must be a string in double quotes, found true or false
+            {"k": {"a": 1}}       | k must be a string in double quotes, found an object
+            {"k": ["s3cret"]}     | k must be a string in double quotes, found an array
             """)
     void aTextOfAnotherTypeIsAFault(String json, String fault) {
         var config = DiscoveryConfig.parse(json);
@@ -94,7 +94,7 @@ class DiscoveryConfigTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            {"port": "4002"}  | port must be a whole number from 1 to 65535, found a text
+            {"port": "4002"}  | port must be a whole number from 1 to 65535, found a string
             {"port": 4002.0}  | port must be a whole number from 1 to 65535, found a number with a fraction
             {"port": 4e3}     | port must be a whole number from 1 to 65535, found a number with a fraction
             {"port": 0}       | port must be a whole number from 1 to 65535, found 0
@@ -115,7 +115,7 @@ class DiscoveryConfigTest {
 
         assertThat(config.texts("k")).isEmpty();
         assertThatThrownBy(config::end)
-                .hasMessageStartingWith("k must be an array of texts, such as [\"a\", \"b\"], found ");
+                .hasMessageStartingWith("k must be an array of strings, such as [\"a\", \"b\"], found ");
     }
 
     @ParameterizedTest
@@ -154,7 +154,7 @@ class DiscoveryConfigTest {
 
         assertThat(config.base64("ca_pem")).isEmpty();
         assertThatThrownBy(config::end)
-                .hasMessageStartingWith("ca_pem must be a text in base64, found ")
+                .hasMessageStartingWith("ca_pem must be a base64 string, found ")
                 .message()
                 .doesNotContain("s3cret");
     }
@@ -250,7 +250,7 @@ class DiscoveryConfigTest {
             []       | must be a JSON object such as {"name": "rqlite"}, found an array
             4002     | must be a JSON object such as {"name": "rqlite"}, found a number
             true     | must be a JSON object such as {"name": "rqlite"}, found true or false
-            "{}"     | must be a JSON object such as {"name": "rqlite"}, found a text: give it without the double quotes around it
+            "{}"     | must be a JSON object such as {"name": "rqlite"}, found a string: give it without the double quotes around it
             """)
     void theWholeIsAnObject(String json, String fault) {
         assertThatThrownBy(() -> DiscoveryConfig.parse(json))

@@ -17,19 +17,24 @@ class JsonFaultTest {
     static final List<Arguments> FAULTS = List.of(
             fault(
                     "'{\"name\":\"a\"}'",
-                    "invalid character '\\'' looking for beginning of value at line 1, column 1: the text begins with a quote of a shell"),
+                    "invalid character '\\'' looking for beginning of value at line 1, column 1: the"
+                            + " text begins with a shell quote"),
             fault(
                     "`{}`",
-                    "invalid character '`' looking for beginning of value at line 1, column 1: the text begins with a quote of a shell"),
+                    "invalid character '`' looking for beginning of value at line 1, column 1: the text"
+                            + " begins with a shell quote"),
             fault(
                     "{\"name\":\"a\"}'",
-                    "invalid character '\\'' after top-level value at line 1, column 13: the text ends with a quote of a shell"),
+                    "invalid character '\\'' after top-level value at line 1, column 13: the text ends"
+                            + " with a shell quote"),
             fault(
                     "{'name': 'a'}",
-                    "invalid character '\\'' looking for beginning of object key string at line 1, column 2: JSON wants double quotes"),
+                    "invalid character '\\'' looking for beginning of object key string at line 1,"
+                            + " column 2: JSON requires double quotes"),
             fault(
                     "{\"name\": 'a'}",
-                    "invalid character '\\'' looking for beginning of value at line 1, column 10: JSON wants double quotes"),
+                    "invalid character '\\'' looking for beginning of value at line 1, column 10: JSON"
+                            + " requires double quotes"),
             fault(
                     "\\{\"name\"}",
                     "invalid character '\\\\' looking for beginning of value at line 1, column 1: the text begins with a backslash"),
@@ -41,7 +46,8 @@ class JsonFaultTest {
                     "invalid character '“' looking for beginning of value at line 1, column 1: the text begins with a typographic quote"),
             fault(
                     "{“name”: 1}",
-                    "invalid character '“' looking for beginning of object key string at line 1, column 2: JSON wants plain double quotes"),
+                    "invalid character '“' looking for beginning of object key string at line 1, column"
+                            + " 2: JSON requires plain double quotes"),
             fault(
                     "/etc/rqlite/disco.json",
                     "invalid character '/' looking for beginning of value at line 1, column 1: this looks like a path, but no such file can be read: /etc/rqlite/disco.json"),
@@ -57,13 +63,16 @@ class JsonFaultTest {
                     "invalid character 'r' looking for beginning of value at line 1, column 1: give JSON, such as"),
             fault(
                     "{name: \"a\"}",
-                    "invalid character 'n' looking for beginning of object key string at line 1, column 2: a key wants double quotes"),
+                    "invalid character 'n' looking for beginning of object key string at line 1, column"
+                            + " 2: a key must be in double quotes"),
             fault(
                     "{\"name\": a}",
-                    "invalid character 'a' looking for beginning of value at line 1, column 10: a text wants double quotes"),
+                    "invalid character 'a' looking for beginning of value at line 1, column 10: a"
+                            + " string must be in double quotes"),
             fault(
                     "{\"name\": \"a\",}",
-                    "invalid character '}' looking for beginning of object key string at line 1, column 14: a value is missing, or a comma"),
+                    "invalid character '}' looking for beginning of object key string at line 1, column"
+                            + " 14: a value is missing, or there is a comma"),
             fault(
                     "{\"name\": }",
                     "invalid character '}' looking for beginning of value at line 1, column 10: a value is missing"),

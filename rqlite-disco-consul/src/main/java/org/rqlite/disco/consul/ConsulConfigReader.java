@@ -38,7 +38,7 @@ final class ConsulConfigReader {
     static Reading read(DiscoveryConfig json, Map<String, String> variables, String discoKey) {
         var reader = new ConsulConfigReader(json, new ConsulEnvironment(variables));
         if (discoKey.startsWith("/"))
-            json.fault("the discovery key must not begin with a slash: Consul takes none such");
+            json.fault("the discovery key must not begin with a slash: Consul does not accept such keys");
         var warnings = new ArrayList<String>();
         var address = new PlaceReader(json, reader.environment, warnings).read();
         var tls = reader.tls(address.encrypted());
@@ -49,7 +49,8 @@ final class ConsulConfigReader {
         var config = new ConsulConfig(address.place(), tls, scope, reader.token(), reader.login());
         json.end();
         if (tls.filter(given -> !given.verified()).isPresent()) {
-            warnings.add("Consul's certificate is not verified, as told by the config or by CONSUL_HTTP_SSL_VERIFY");
+            warnings.add("Consul's certificate is not verified: verification is turned off by the config or"
+                    + " by CONSUL_HTTP_SSL_VERIFY");
         }
         return new Reading(config, warnings);
     }
@@ -81,7 +82,7 @@ final class ConsulConfigReader {
         try {
             var text = TextEncoding.decode(Files.readAllBytes(Path.of(file))).strip();
             if (text.isEmpty() || text.length() > 1000 || text.lines().count() > 1) {
-                json.fault(name + " holds no token, which is one line: " + file);
+                json.fault(name + " must name a file that holds a token on a single line: " + file);
                 return Optional.empty();
             }
             return Optional.of(text);

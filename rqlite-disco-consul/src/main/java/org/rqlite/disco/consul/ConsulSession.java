@@ -71,7 +71,8 @@ final class ConsulSession implements AutoCloseable {
         if (made.ttl().equals(SessionMaker.TTL)) return;
         LOG.log(
                 Level.WARNING,
-                "Consul makes no session shorter than {0}s (its session_ttl_min): the keys of a node that died stay for up"
+                "Consul does not allow sessions shorter than {0}s (session_ttl_min): the keys of a"
+                        + " failed node remain for up"
                         + " to {1}s",
                 made.ttl().toSeconds(),
                 2 * made.ttl().toSeconds());
@@ -82,9 +83,10 @@ final class ConsulSession implements AutoCloseable {
         refused = true;
         LOG.log(
                 Level.WARNING,
-                "Consul lets this node make no session ({0}): its keys are kept by check-and-set alone. They stay when it"
-                        + " dies, so new nodes ask a dead leader until the next one has written the key. Give the token"
-                        + " session:write for the node of the Consul agent",
+                "Consul does not allow this node to create a session ({0}): its keys are written by"
+                        + " check-and-set alone and remain if it fails, so new nodes contact a failed leader"
+                        + " until the next leader writes the key; give the token session:write for the node of"
+                        + " the Consul agent",
                 reason);
     }
 

@@ -74,8 +74,8 @@ record PlaceReader(DiscoveryConfig json, ConsulEnvironment environment, List<Str
         if (whole.isPresent()) return whole.map(at -> Place.at(at, prefix));
         var port = encrypted ? 443 : 80;
         return HostPort.parse(server + ":" + port).map(at -> {
-            warnings.add(name + " names no port: " + port + " is taken, as Consul's own client does. Consul itself"
-                    + " listens at 8500 unless told otherwise");
+            warnings.add(name + " names no port: " + port
+                    + " is used, as in Consul's own client, but Consul listens on 8500 by default");
             return Place.at(at, prefix);
         });
     }

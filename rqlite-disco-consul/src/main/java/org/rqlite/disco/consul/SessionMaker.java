@@ -59,7 +59,7 @@ record SessionMaker(ConsulHttp http, Scope scope) {
         if (least.filter(time -> time.compareTo(ttl) > 0).isPresent()) return make(options, least.get(), left);
         if (answer.words().contains(UNKNOWN_NODE) && scope.datacenter().isPresent() && !options.containsKey("Node")) {
             var node = anyNode(left);
-            if (node.isEmpty()) return new Refused("its token may see no node of the datacenter");
+            if (node.isEmpty()) return new Refused("its token is not allowed to read any node of the datacenter");
             // without checks: whether that node is well says nothing of this one
             return make(options.put("Node", node.get()).put("NodeChecks", new JsonArray()), ttl, left);
         }

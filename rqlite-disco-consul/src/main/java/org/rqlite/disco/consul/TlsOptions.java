@@ -35,14 +35,16 @@ final class TlsOptions {
     private static TrustManagerFactory trusted(List<Buffer> authorities, Vertx vertx) {
         var pem = new PemTrustOptions();
         authorities.forEach(pem::addCertValue);
-        return ready(() -> pem.getTrustManagerFactory(vertx), "the authorities of tls_config are no PEM certificates");
+        return ready(
+                () -> pem.getTrustManagerFactory(vertx),
+                "the CA certificates in tls_config are not valid PEM certificates");
     }
 
     private static KeyManagerFactory shown(Tls.ClientCertificate client, Vertx vertx) {
         var pem = new PemKeyCertOptions().addCertValue(client.certificate()).addKeyValue(client.key());
         return ready(
                 () -> pem.getKeyManagerFactory(vertx),
-                "the client's certificate and key of tls_config are no PEM certificate and PEM key");
+                "the client certificate and key in tls_config are not a valid PEM certificate and key");
     }
 
     private static <T> T ready(Callable<T> pem, String fault) {

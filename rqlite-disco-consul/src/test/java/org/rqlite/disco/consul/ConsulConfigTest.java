@@ -199,9 +199,9 @@ class ConsulConfigTest {
                 "{'scheme': 'https', 'tls_config': {'ca_file': '/no/such'}} | ca_file cannot be read",
                 "{'scheme': 'https', 'tls_config': {'ca_path': '/no/such'}} | ca_path cannot be read",
                 "{'scheme': 'https', 'tls_config': {'ca_path': 'DIR/nothing'}} | ca_path holds no file",
-                "{'scheme': 'https', 'tls_config': {'ca_pem': '###'}} | ca_pem must be a text in base64",
+                "{'scheme': 'https', 'tls_config': {'ca_pem': '###'}} | ca_pem must be a base64 string",
                 "{'token_file': '/no/such'} | token_file cannot be read",
-                "{'token_file': 'DIR/empty'} | token_file holds no token",
+                "{'token_file': 'DIR/empty'} | token_file must name a file that holds a token",
                 "{'basic_auth': {'password': 'p'}} | basic_auth needs a username",
                 "{'adress': 'a:1'} | did you mean address",
                 "{'tls_config': {'ca_fil': 'x'}, 'scheme': 'https'} | did you mean ca_file"
@@ -216,8 +216,10 @@ class ConsulConfigTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "{'scheme': 'https', 'tls_config': {'ca_file': 'DIR/ca'}} | authorities of tls_config are no PEM certificates",
-                "{'scheme': 'https', 'tls_config': {'cert_file': 'DIR/cert', 'key_file': 'DIR/key'}} | no PEM certificate and PEM key"
+                "{'scheme': 'https', 'tls_config': {'ca_file': 'DIR/ca'}} | CA certificates in"
+                        + " tls_config are not valid PEM certificates",
+                "{'scheme': 'https', 'tls_config': {'cert_file': 'DIR/cert', 'key_file': 'DIR/key'}} |"
+                        + " not a valid PEM certificate and key"
             })
     void filesThatAreNoCertificatesStopTheStart(String json, String fault) {
         var config = read(json.replace('\'', '"'), Map.of());

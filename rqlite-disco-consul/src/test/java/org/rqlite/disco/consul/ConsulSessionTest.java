@@ -80,7 +80,7 @@ class ConsulSessionTest {
                         .filteredOn(line -> line.startsWith("WARNING"))
                         .singleElement()
                         .asString()
-                        .contains("Permission denied", "They stay when it dies", "session:write");
+                        .contains("Permission denied", "remain if it fails", "session:write");
             }
         }
     }

@@ -22,9 +22,8 @@ final class HostName {
         if (name.contains("://")) return Optional.of("name must be a host name, not a URL");
         var short63 = NAME.matcher(name).matches() && name.length() <= LENGTH_MAX;
         if (short63 || isAddress(name)) return Optional.empty();
-        return Optional.of(
-                "name must be a host name of letters, digits, dashes and dots, at most 63 of them between dots "
-                        + "and 253 in all; one in another script in its xn-- form");
+        return Optional.of("name must be a host name of letters, digits, dashes and dots, at most 63 characters"
+                + " between dots and 253 in all; write an internationalized name in its xn-- form");
     }
 
     private static boolean isAddress(String name) {

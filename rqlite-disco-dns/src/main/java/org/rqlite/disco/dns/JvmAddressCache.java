@@ -23,8 +23,8 @@ final class JvmAddressCache {
         if (Stream.of(answers, property(FAILURES)).allMatch(ttl -> ttl.equals(Optional.of("0")))) return;
         log.log(
                 Level.WARNING,
-                "this JVM holds the answers of DNS for longer than they are good: set the security properties "
-                        + ANSWERS + " and " + FAILURES + " to 0 before the first look-up");
+                "this JVM caches DNS answers for longer than they are valid: set the security properties " + ANSWERS
+                        + " and " + FAILURES + " to 0 before the first look-up");
     }
 
     private static Optional<String> property(String name) {

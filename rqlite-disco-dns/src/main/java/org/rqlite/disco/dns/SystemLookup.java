@@ -46,7 +46,7 @@ final class SystemLookup implements AddressSource {
             var addresses = task.get(deadline.toMillis(), TimeUnit.MILLISECONDS);
             if (addresses.size() <= ADDRESSES_MAX) return addresses;
             throw failure(
-                    "it has " + addresses.size() + " addresses, no cluster is that large: is it the right name?",
+                    "it has " + addresses.size() + " addresses, too many for a cluster: check the name",
                     new IllegalArgumentException(name));
         } catch (TimeoutException e) {
             throw failure("no answer within " + deadline.toSeconds() + "s", e);

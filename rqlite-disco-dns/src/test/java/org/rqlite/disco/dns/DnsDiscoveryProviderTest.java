@@ -55,9 +55,9 @@ class DnsDiscoveryProviderTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            {"port": "4002"}            | port must be a whole number from 0 to 65535, found a text
+            {"port": "4002"}            | port must be a whole number from 0 to 65535, found a string
             {"port": 65536}             | port must be a whole number from 0 to 65535, found 65536
-            {"name": 5}                 | name must be a text in double quotes, found a number
+            {"name": 5}                 | name must be a string in double quotes, found a number
             {"name": "rqlite:4002"}     | name must be a host name without a port: give the port as "port"
             {"name": "http://rqlite/"}  | name must be a host name, not a URL
             {"nam": "a", "prot": 1}     | unknown key nam, did you mean name?; unknown key prot, known are name, port

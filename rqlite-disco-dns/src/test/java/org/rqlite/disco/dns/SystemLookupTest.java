@@ -77,7 +77,7 @@ class SystemLookupTest {
 
         assertThatThrownBy(lookup::ask)
                 .isInstanceOf(DiscoveryException.class)
-                .hasMessage("lookup wrong: it has 300 addresses, no cluster is that large: is it the right name?");
+                .hasMessage("lookup wrong: it has 300 addresses, too many for a cluster: check the name");
         assertThat(new SystemLookup("right", 4002, _ -> addresses(256), LONG).ask())
                 .hasSize(256);
     }

@@ -23,7 +23,7 @@ record ServiceName(String name, String service, String proto) {
             config.fault("name must be a domain of letters, digits, dashes and dots, without a port");
         }
         var found = new ServiceName(name, label(config, "service", DEFAULT), label(config, "proto", "tcp"));
-        if (found.isTooLong()) config.fault("name is longer than the 253 characters that DNS knows");
+        if (found.isTooLong()) config.fault("name is longer than the 253 characters that DNS allows");
         return found;
     }
 

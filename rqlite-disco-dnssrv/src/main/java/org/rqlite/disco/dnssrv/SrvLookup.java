@@ -119,7 +119,7 @@ final class SrvLookup {
 
     private DiscoveryException tooMany(String count) {
         return failure(
-                "it has " + count + ", no cluster is that large: is it the right name?",
+                "it has " + count + ", too many for a cluster: check the name",
                 new IllegalArgumentException(service.text()));
     }
 

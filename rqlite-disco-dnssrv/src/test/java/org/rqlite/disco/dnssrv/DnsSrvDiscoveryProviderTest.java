@@ -50,7 +50,7 @@ class DnsSrvDiscoveryProviderTest {
             {"name": "svc:4002"}         | name must be a domain of letters, digits, dashes and dots, without a port
             {"name": "http://svc"}       | name must be a domain of letters, digits, dashes and dots, without a port
             {"name": "a..b"}             | name must be a domain of letters, digits, dashes and dots, without a port
-            {"name": 1, "service": true} | name must be a text in double quotes, found a number; service must be a text in double quotes, found true or false
+            {"name": 1, "service": true} | name must be a string in double quotes, found a number; service must be a string in double quotes, found true or false
             """)
     void refusesWhatCanNeverWork(String config, String message) {
         assertThatThrownBy(() -> open(config))
@@ -62,7 +62,7 @@ class DnsSrvDiscoveryProviderTest {
     void refusesANameLongerThanDnsKnows() {
         assertThatThrownBy(() -> open("{\"name\": \"" + "a.".repeat(122) + "\"}"))
                 .isInstanceOf(DiscoveryConfigException.class)
-                .hasMessage("name is longer than the 253 characters that DNS knows");
+                .hasMessage("name is longer than the 253 characters that DNS allows");
     }
 
     @Test

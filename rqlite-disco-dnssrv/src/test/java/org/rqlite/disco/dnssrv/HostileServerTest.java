@@ -190,8 +190,8 @@ class HostileServerTest {
         try (var server = HostileServer.start(cut);
                 var discovery = open(PATIENT, server)) {
             assertThatThrownBy(discovery::addresses)
-                    .hasMessage("lookup _rqlite._tcp.rqlite: it has 1000 records, no cluster is that large: "
-                            + "is it the right name?");
+                    .hasMessage(
+                            "lookup _rqlite._tcp.rqlite: it has 1000 records, too many for a cluster: check the name");
         }
     }
 

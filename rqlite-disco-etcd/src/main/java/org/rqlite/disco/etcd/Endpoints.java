@@ -27,7 +27,7 @@ record Endpoints(List<HostPort> all, boolean encrypted) {
             var parts = ENDPOINT.matcher(text.strip());
             var endpoint = parts.matches() ? hostPort(parts.group(2)) : Optional.<HostPort>empty();
             if (endpoint.isEmpty()) {
-                json.fault("endpoints holds what is no host:port, http://host:port or https://host:port");
+                json.fault("endpoints has an entry that is not host:port, http://host:port or https://host:port");
                 continue;
             }
             schemes.add(Objects.requireNonNullElse(parts.group(1), ""));

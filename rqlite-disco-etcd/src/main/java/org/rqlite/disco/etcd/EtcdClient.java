@@ -50,7 +50,8 @@ final class EtcdClient {
             var serverName = config.tls().flatMap(Tls::serverName).orElse("");
             return EndpointResolver.target(config.endpoints(), serverName).toString();
         } catch (URISyntaxException e) {
-            throw new DiscoveryConfigException("endpoints or server name are no addresses: " + e.getMessage());
+            throw new DiscoveryConfigException(
+                    "an endpoint or the server name is not a valid address: " + e.getMessage());
         }
     }
 
@@ -71,7 +72,7 @@ final class EtcdClient {
         } catch (SSLException | IllegalArgumentException e) {
             var reason = e.getCause() == null ? e : e.getCause();
             throw new DiscoveryConfigException(
-                    "the files of TLS are no PEM certificates or PKCS #8 keys: " + e.getMessage() + ": " + reason);
+                    "the TLS files are not valid PEM certificates or PKCS #8 keys: " + e.getMessage() + ": " + reason);
         }
     }
 

@@ -70,7 +70,7 @@ final class EtcdConfigReader {
         var serverName = section.text("ServerName");
         var given = section.isGiven() || authorities.isPresent() || certificate.isPresent() || unverified;
         if (!given) return Optional.empty();
-        if (unverified) warnings.add("etcd's certificate is not verified, as told by the config");
+        if (unverified) warnings.add("etcd's certificate is not verified: verification is turned off by the config");
         var client = certificate.flatMap(chain -> key.map(secret -> new ClientCertificate(chain, secret)));
         return Optional.of(new Tls(authorities, client, serverName, !unverified));
     }
@@ -118,7 +118,8 @@ final class EtcdConfigReader {
     private Optional<Duration> duration(String name) {
         var duration = json.duration(name).filter(Duration::isPositive); // zero is Go's default
         if (duration.filter(time -> time.compareTo(SHORTEST) < 0).isPresent()) {
-            json.fault(name + " is shorter than 10ms: a number counts nanoseconds, write \"30s\" for thirty seconds");
+            json.fault(name + " is shorter than 10ms: a number without a unit means nanoseconds, write \"30s\""
+                    + " for thirty seconds");
         } else if (duration.filter(time -> time.compareTo(LONGEST) > 0).isPresent()) {
             json.fault(name + " is longer than 10m");
         }
@@ -144,11 +145,11 @@ final class EtcdConfigReader {
 
     private void withoutEffect() {
         if (json.duration("auto-sync-interval").filter(Duration::isPositive).isPresent()) {
-            warnings.add(
-                    "auto-sync-interval has no effect: endpoints stay those of the config; name all members there");
+            warnings.add("auto-sync-interval has no effect: only the configured endpoints are used, so list"
+                    + " all etcd members there");
         }
         if (json.toggle("reject-old-cluster").orElse(false)) {
-            warnings.add("reject-old-cluster has no effect: what is used exists since etcd 3.0");
+            warnings.add("reject-old-cluster has no effect: only features of etcd 3.0 are used");
         }
     }
 }

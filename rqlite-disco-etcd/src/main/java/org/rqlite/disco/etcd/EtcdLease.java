@@ -64,8 +64,8 @@ final class EtcdLease implements AutoCloseable {
         if (ttl.compareTo(TTL) <= 0) return;
         LOG.log(
                 Level.WARNING,
-                "etcd grants no lease shorter than {0}s, for its election timeout is long: the keys of a node that died"
-                        + " stay for up to {1}s",
+                "etcd grants no lease shorter than {0}s because its election timeout is long: the keys"
+                        + " of a failed node remain for up to {1}s",
                 ttl.toSeconds(),
                 2 * ttl.toSeconds());
     }

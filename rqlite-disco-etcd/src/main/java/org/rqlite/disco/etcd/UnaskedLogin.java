@@ -51,7 +51,7 @@ final class UnaskedLogin implements ClientInterceptor {
             var reason = String.valueOf(status.getDescription());
             if (method.getFullMethodName().endsWith(LOGIN) && reason.contains(UNASKED)) {
                 if (unasked.compareAndSet(false, true)) {
-                    LOG.log(Level.WARNING, "etcd asks nobody for a login: username and password are not used");
+                    LOG.log(Level.WARNING, "authentication is not enabled in etcd: username and password are not used");
                 }
                 onMessage(method.parseResponse(InputStream.nullInputStream()));
                 super.onClose(Status.OK, trailers);

@@ -94,12 +94,12 @@ class EtcdConfigTest {
             delimiter = '|',
             value = {
                 "{} | endpoints is missing",
-                "{'endpoints': ['']} | endpoints holds what is no host:port",
-                "{'endpoints': ['a:1/path']} | endpoints holds what is no host:port",
-                "{'endpoints': ['a:0']} | endpoints holds what is no host:port",
-                "{'endpoints': ['a:70000']} | endpoints holds what is no host:port",
-                "{'endpoints': ['unix://a']} | endpoints holds what is no host:port",
-                "{'endpoints': ['http://u:p@a:1']} | endpoints holds what is no host:port",
+                "{'endpoints': ['']} | endpoints has an entry that is not host:port",
+                "{'endpoints': ['a:1/path']} | endpoints has an entry that is not host:port",
+                "{'endpoints': ['a:0']} | endpoints has an entry that is not host:port",
+                "{'endpoints': ['a:70000']} | endpoints has an entry that is not host:port",
+                "{'endpoints': ['unix://a']} | endpoints has an entry that is not host:port",
+                "{'endpoints': ['http://u:p@a:1']} | endpoints has an entry that is not host:port",
                 "{'endpoints': ['http://a:1', 'https://b:1']} | although TLS is asked for",
                 "{'endpoints': ['http://a:1'], 'TLS': {}} | although TLS is asked for",
                 "{'endpoints': ['a:1'], 'username': 'u'} | username and password go together",
@@ -133,7 +133,7 @@ class EtcdConfigTest {
 
         assertThatThrownBy(() -> EtcdClient.make(config))
                 .isInstanceOf(DiscoveryConfigException.class)
-                .hasMessageContaining("no PEM certificates");
+                .hasMessageContaining("not valid PEM certificates");
     }
 
     private static EtcdConfigReader.Reading read(String json) {

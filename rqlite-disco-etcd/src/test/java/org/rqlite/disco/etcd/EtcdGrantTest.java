@@ -33,7 +33,8 @@ class EtcdGrantTest {
                     .isPresent();
             assertThat(log.lines())
                     .filteredOn(line -> line.startsWith("WARNING"))
-                    .containsExactly("WARNING: etcd asks nobody for a login: username and password are not used");
+                    .containsExactly(
+                            "WARNING: authentication is not enabled in etcd: username and password are not used");
 
             server.guard();
 

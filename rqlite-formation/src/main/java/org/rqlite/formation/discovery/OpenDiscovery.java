@@ -37,7 +37,8 @@ public record OpenDiscovery(String mode, String key, Discovery client) implement
         var provider = providers.get(mode);
         if (provider == null) {
             throw new DiscoveryFlagException(
-                    "discovery mode %s is not part of this distribution: put the jar of its provider%s into the folder plugins; there are %s"
+                    ("discovery mode %s is not part of this distribution: put the jar of its provider%s"
+                                    + " into the plugins directory; the available modes are %s")
                             .formatted(
                                     mode,
                                     jar(mode),

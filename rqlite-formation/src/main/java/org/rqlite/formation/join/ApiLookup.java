@@ -42,9 +42,10 @@ public record ApiLookup(ApiClient client) {
             }
         } catch (SSLException e) {
             return new Located.Mistaken(
-                    "%s does not answer as HTTPS (%s): if it speaks plain HTTP, write http://, and else"
+                    "%s does not answer as HTTPS (%s): if it speaks plain HTTP, write http://; otherwise"
                                     .formatted(target.text(), text(e))
-                            + " give its authority as -http-ca-cert, or name its node-to-node address, host:port");
+                            + " give its CA certificate as -http-ca-cert, or name its node-to-node"
+                            + " address, host:port");
         } catch (SocketTimeoutException _) {
             return new Located.Silent("no answer from " + target.text() + " in time");
         } catch (IOException | IllegalArgumentException e) {
@@ -55,10 +56,11 @@ public record ApiLookup(ApiClient client) {
     private static Located answer(JoinTarget.Url target, HttpURLConnection connection) throws IOException {
         var status = connection.getResponseCode();
         if (status == 401 || status == 403) {
-            return new Located.Mistaken(
-                    "%s wants credentials: give -join-as a user with the permission join".formatted(target.text()));
+            return new Located.Mistaken("%s requires credentials: set -join-as to a user with the join permission"
+                    .formatted(target.text()));
         }
-        if (status == 400 && !target.tls()) return stranger(target, "status 400, as where https:// is needed");
+        if (status == 400 && !target.tls())
+            return stranger(target, "status 400, which may mean that https:// is needed");
         if (status != 200) return stranger(target, "status " + status);
         try (var body = connection.getInputStream()) {
             return JsonDocument.parse(new String(body.readNBytes(ANSWER_SIZE_MAX), StandardCharsets.UTF_8))

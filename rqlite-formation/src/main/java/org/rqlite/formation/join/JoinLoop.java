@@ -56,7 +56,7 @@ final class JoinLoop {
         }
         // who is a member and says so to nobody who objects need not be let in
         if (!round.isRefused() && formation.isMember() && formation.knowsLeader()) {
-            MAIN_LOG.log(Level.INFO, "member of a cluster whose leader is known, no need to join");
+            MAIN_LOG.log(Level.INFO, "this node is already a member of a cluster that has a leader, no need to join");
             return true;
         }
         if (time.await(Duration.ZERO)) throw new FormationException(CANCELED);

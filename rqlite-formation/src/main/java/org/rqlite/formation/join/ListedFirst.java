@@ -46,7 +46,8 @@ final class ListedFirst {
         }
         var standsBack = isPatient(found.values());
         waiting = standsBack
-                ? "this node is not among the %d it is told of: it leaves founding a cluster to them, and joins it"
+                ? ("this node is not among the %d listed nodes: it waits for them to found a cluster,"
+                                + " and then joins it")
                         .formatted(others)
                 : "";
         log.log(
@@ -54,8 +55,8 @@ final class ListedFirst {
                 "founding",
                 standsBack
                         ? waiting
-                        : "the nodes that this one is told of have founded no cluster in " + PATIENCE.toSeconds()
-                                + " seconds: it takes part in founding one");
+                        : "the listed nodes have not founded a cluster in " + PATIENCE.toSeconds()
+                                + " seconds: this node now takes part in founding one");
         return standsBack;
     }
 

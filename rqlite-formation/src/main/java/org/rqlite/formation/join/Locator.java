@@ -75,7 +75,7 @@ final class Locator {
         var address = target.address().text();
         var port = formation.probe(address, timeout);
         if (port != Formation.Door.NODE && port != Formation.Door.SELF) return answer;
-        return new Located.Mistaken("%s is a node-to-node port and no HTTP API: write it as %s, or name the HTTP port"
+        return new Located.Mistaken("%s is a node-to-node port, not an HTTP API: write it as %s, or name the HTTP port"
                 .formatted(target.text(), address));
     }
 
@@ -94,7 +94,7 @@ final class Locator {
                         .orElse("");
                 var asApi = answer instanceof Located.Mistaken(var why) ? "; " + why : "";
                 yield new Located.Mistaken(
-                        address + " is neither the node-to-node port nor the HTTP API of a node that lets this one in"
+                        address + " is neither the node-to-node port nor the HTTP API of a node that accepts this node"
                                 + asNode + asApi);
             }
         };

@@ -76,7 +76,7 @@ public final class TargetFormation implements FormationStrategy {
         try {
             formation.foundAlone();
         } catch (LeaderNotFoundException _) {
-            LOG.log(Level.WARNING, "this node has founded a cluster and does not lead it yet");
+            LOG.log(Level.WARNING, "this node has founded a cluster but is not its leader yet");
         } catch (IllegalStateException e) {
             throw new FormationException(String.valueOf(e.getMessage()));
         }
@@ -86,7 +86,7 @@ public final class TargetFormation implements FormationStrategy {
         if (formation.stage() instanceof Formation.Stage.Inside inside && inside.selfOnly()) {
             throw new FormationException(
                     "node is the only node in a single-node cluster, joining other clusters not supported:"
-                            + " to move this node, give it an empty data folder");
+                            + " to move this node, give it an empty data directory");
         }
         new JoinLoop(formation, config, time).run();
     }
@@ -99,13 +99,14 @@ public final class TargetFormation implements FormationStrategy {
         if (others == 0 && expect > 1) {
             LOG.log(
                     Level.WARNING,
-                    "-join names only this node, " + Targets.text(config.targets()) + ": it tells nobody of itself and"
-                            + " with -bootstrap-expect " + expect + " waits for others to name it; give every node the"
-                            + " same list of all " + expect);
+                    "-join names only this node, " + Targets.text(config.targets())
+                            + ": it contacts no other node, and with -bootstrap-expect " + expect
+                            + " waits for the others to contact it; give every node the same list of all " + expect);
         } else if (config.targets().size() < expect) {
             LOG.log(
                     Level.WARNING,
-                    "-join names %d of the %d nodes that -bootstrap-expect waits for, %s: give every node the same list of all"
+                    ("-join names %d of the %d nodes that -bootstrap-expect waits for, %s: give every"
+                                    + " node the same list of all nodes")
                             .formatted(config.targets().size(), expect, Targets.text(config.targets())));
         }
         boot(TargetSource.fixed(config.targets()));
@@ -116,7 +117,8 @@ public final class TargetFormation implements FormationStrategy {
         if (expect > 0 && expect % 2 == 0 && formation.stage() instanceof Formation.Stage.Outside) {
             LOG.log(
                     Level.WARNING,
-                    "-bootstrap-expect %d: a cluster of %d voters bears the loss of %d, as one of %d does: better take an odd number"
+                    ("-bootstrap-expect %d: a cluster of %d voters tolerates the loss of %d, the same as"
+                                    + " a cluster of %d: use an odd number")
                             .formatted(expect, expect, expect / 2 - 1, expect - 1));
         }
         var loop = new BootLoop(formation, config, targets, time, random);

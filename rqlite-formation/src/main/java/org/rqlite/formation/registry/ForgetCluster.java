@@ -30,7 +30,7 @@ public record ForgetCluster(RegistryCheckup registry) {
             return new Outcome(
                     false,
                     "%s belongs to cluster %s, not %s: nothing was changed".formatted(registry.root(), id, cluster),
-                    "name the cluster that the key names, if that is the one that is gone");
+                    "give the cluster id that the key holds, if that is the cluster that is gone");
         }
         if (keys.leader() instanceof RegistryCheckup.Leader.At leader && answers(leader.address())) {
             return new Outcome(
@@ -42,23 +42,25 @@ public record ForgetCluster(RegistryCheckup registry) {
             case CheckAndSet.Won _ ->
                 new Outcome(
                         true,
-                        registry.root() + " forgets cluster " + id + within() + "; any of its nodes that is started"
-                                + " again before a new cluster is founded brings it back",
+                        registry.root() + " forgets cluster " + id + within()
+                                + "; if one of its nodes starts before a new cluster is founded, it"
+                                + " registers the old cluster again",
                         "");
             case CheckAndSet.Lost _ ->
-                new Outcome(false, "the key changed meanwhile: nothing was changed", "look again");
+                new Outcome(false, "the key changed meanwhile: nothing was changed", "run the command again");
             case CheckAndSet.Unknown(var reason) ->
                 new Outcome(
                         false,
-                        registry.root() + " may forget cluster " + id + within() + ", or not: " + reason,
-                        "ask for it again after that time");
+                        registry.root() + " may forget cluster " + id + within() + ", but the outcome is unknown: "
+                                + reason,
+                        "run the command again after that time");
         };
     }
 
     private String within() {
         return registry.afterlife()
                 .map(time -> " within " + time.toSeconds() + " s")
-                .orElse(" at once, and an empty voter founds another after half a minute");
+                .orElse(" at once, and a voter with an empty data directory founds a new cluster after 30 s");
     }
 
     private static boolean answers(String address) {

@@ -162,7 +162,7 @@ public final class RegistryFormation implements FormationStrategy {
         try {
             formation.foundAlone();
         } catch (LeaderNotFoundException _) {
-            LOG.log(Level.WARNING, "this node has founded a cluster and does not lead it yet");
+            LOG.log(Level.WARNING, "this node has founded a cluster but is not its leader yet");
         } catch (IllegalStateException e) {
             throw new FormationException(String.valueOf(e.getMessage()));
         }

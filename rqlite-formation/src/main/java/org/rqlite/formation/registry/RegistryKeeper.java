@@ -139,7 +139,7 @@ public final class RegistryKeeper implements AutoCloseable {
         var failure = e.toString();
         if (closed.getCount() == 0 || failure.equals(failing)) return; // not a stack trace with each turn
         failing = failure;
-        LOG.log(Level.ERROR, "keeping the registry failed, going on", e);
+        LOG.log(Level.ERROR, "failed to update the discovery service, will retry", e);
     }
 
     private void answered() {

@@ -49,9 +49,9 @@ record RegistryRules(Peer self, LoneFounding own, String root) {
         if (keys.cluster().isEmpty()) return unclaimed(keys);
         var entry = keys.clusterEntry();
         if (entry.isEmpty()) {
-            return later(
-                    says(ClusterEntry.KEY, keys.cluster()) + ", which is no entry of a cluster: delete it, unless it"
-                            + " belongs to something else, then choose another -disco-key");
+            return later(says(ClusterEntry.KEY, keys.cluster())
+                    + ", which is not a valid cluster entry: delete it, or choose another"
+                    + " -disco-key if another application uses it");
         }
         var mine = entry.get().clusterId().equals(own.clusterId());
         return switch (entry.get().state()) {
@@ -67,7 +67,7 @@ record RegistryRules(Peer self, LoneFounding own, String root) {
     Action admitted(UUID cluster, Keys keys) {
         return leader(keys)
                 .orElseGet(
-                        () -> later("cluster " + cluster + ", which has begun to let this node in, has no leader now"));
+                        () -> later("cluster " + cluster + ", which this node has begun to join, has no leader now"));
     }
 
     /// What a member of a cluster does, leader or not (K3, K4).
@@ -78,7 +78,7 @@ record RegistryRules(Peer self, LoneFounding own, String root) {
         if (cell.isEmpty()) return new Action.Restore(cell, "the key " + key(ClusterEntry.KEY) + " was lost");
         var entry = cell.map(VersionedValue::value).flatMap(ClusterEntry::parse);
         if (entry.isEmpty()) {
-            return new Action.Restore(cell, "the key " + key(ClusterEntry.KEY) + " held no entry of a cluster");
+            return new Action.Restore(cell, "the key " + key(ClusterEntry.KEY) + " did not hold a valid cluster entry");
         }
         var named = entry.get().clusterId();
         return switch (entry.get().state()) {
@@ -91,7 +91,7 @@ record RegistryRules(Peer self, LoneFounding own, String root) {
                         : new Action.Stop("this node belongs to cluster %s, the key %s names cluster %s: give this node"
                                         .formatted(cluster, key(ClusterEntry.KEY), named)
                                 + " the -disco-key of its own cluster; or, if that other cluster is not wanted, stop its"
-                                + " nodes, delete the key and start this node again. Its data is untouched");
+                                + " nodes, delete the key and start this node again; this node's data is unchanged");
         };
     }
 
@@ -108,19 +108,19 @@ record RegistryRules(Peer self, LoneFounding own, String root) {
         if (!isTaken(keys)) {
             return self.voter()
                     ? new Action.Claim(keys.cluster())
-                    : later("no cluster is registered at " + root
-                            + " yet, and this node, which has no vote, founds none");
+                    : later("no cluster is registered at " + root + " yet, and a read replica cannot found one");
         }
         return leader(keys)
                 .orElseGet(() -> later(says(LeaderEntry.KEY, keys.leader())
-                        + ", which is no address of a leader: delete it if no cluster uses it"));
+                        + ", which is not the address of a leader: delete it if no cluster uses it"));
     }
 
     /// A claim changes by check-and-set alone, so whoever takes it over, one cluster comes of it.
     private Action founding(Keys keys, ClusterEntry entry, Duration unchanged) {
         if (self.voter() && unchanged.compareTo(ABANDONED) >= 0) return new Action.Claim(keys.cluster());
-        return later("node " + entry.founder() + " is founding the cluster, by the key " + key(ClusterEntry.KEY)
-                + "; if nothing comes of it, another voter does after " + ABANDONED.toSeconds() + "s");
+        return later(
+                "node " + entry.founder() + " is founding the cluster, according to the key " + key(ClusterEntry.KEY)
+                        + "; if it does not finish, another voter takes over after " + ABANDONED.toSeconds() + "s");
     }
 
     private Action claimed(Keys keys, Optional<Claimed> claimed) {
@@ -138,13 +138,14 @@ record RegistryRules(Peer self, LoneFounding own, String root) {
                 .orElseGet(() -> later("cluster " + entry.clusterId() + " at " + root + " has no leader now: "
                         + says(ClusterEntry.KEY, keys.cluster())
                         + keys.leader()
-                                .map(_ -> ", " + key(LeaderEntry.KEY) + " this node itself, which has lost its data")
+                                .map(_ -> ", " + key(LeaderEntry.KEY)
+                                        + " names this node itself, which has lost its data")
                                 .orElse("")
                         + "; if that cluster is gone for good, " + forget(entry)));
     }
 
     private String forget(ClusterEntry entry) {
-        return "say so by: rqlited doctor -forget-cluster " + entry.clusterId() + " with this node's -disco flags";
+        return "run rqlited doctor -forget-cluster " + entry.clusterId() + " with this node's -disco flags";
     }
 
     private boolean leadsElsewhere(Keys keys) {

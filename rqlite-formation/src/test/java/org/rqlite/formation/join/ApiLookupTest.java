@@ -36,7 +36,7 @@ class ApiLookupTest {
             assertThat(node.heads).contains("Authorization: Basic Ym9iOnNlY3JldA==");
             assertThat(answer)
                     .isEqualTo(new Located.Mistaken("http://" + node.address()
-                            + " wants credentials: give -join-as a user with the permission join"));
+                            + " requires credentials: set -join-as to a user with the join permission"));
         }
     }
 

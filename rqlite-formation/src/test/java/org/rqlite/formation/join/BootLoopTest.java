@@ -105,8 +105,8 @@ class BootLoopTest {
 
         assertThat(formation.calls).contains("join " + B, "tick").noneMatch(call -> call.startsWith("announce"));
         assertThat(log.lines())
-                .containsOnlyOnce("[cluster-bootstrap] this node is not among the 3 it is told of: it leaves founding a"
-                        + " cluster to them, and joins it");
+                .containsOnlyOnce("[cluster-bootstrap] this node is not among the 3 listed nodes: it waits for"
+                        + " them to found a cluster, and then joins it");
     }
 
     @Test

@@ -83,7 +83,8 @@ class JoinLoopTest {
         run(B);
 
         assertThat(formation.calls).containsExactly("join " + B);
-        assertThat(log.lines()).endsWith("[rqlited] member of a cluster whose leader is known, no need to join");
+        assertThat(log.lines())
+                .endsWith("[rqlited] this node is already a member of a cluster that has a leader, no need to join");
     }
 
     @Test

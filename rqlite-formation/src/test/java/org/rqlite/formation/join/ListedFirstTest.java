@@ -23,8 +23,8 @@ class ListedFirstTest {
         assertThat(listed.standsBack(found(at("b:1"), at("c:1"), SILENT))).isTrue();
 
         assertThat(listed.waiting())
-                .isEqualTo(
-                        "this node is not among the 3 it is told of: it leaves founding a cluster to them, and joins it");
+                .isEqualTo("this node is not among the 3 listed nodes: it waits for them to found a"
+                        + " cluster, and then joins it");
     }
 
     @Test

@@ -46,7 +46,7 @@ class LocatorTest {
         try (var port = StubPort.start("\u0000\u0000\u0012\u0004")) {
             assertThat(locate("http://" + port.address()))
                     .isEqualTo(new Located.Mistaken("http://" + port.address()
-                            + " is a node-to-node port and no HTTP API: write it as " + port.address()
+                            + " is a node-to-node port, not an HTTP API: write it as " + port.address()
                             + ", or name the HTTP port"));
         }
     }

@@ -79,8 +79,8 @@ class TargetFormationTest {
         assertThat(log.lines())
                 .anyMatch(
                         line -> line.startsWith("[rqlited] [WARN] -join names 2 of the 4 nodes that -bootstrap-expect"))
-                .contains("[rqlited] [WARN] -bootstrap-expect 4: a cluster of 4 voters bears the loss of 1, as one of 3"
-                        + " does: better take an odd number");
+                .contains("[rqlited] [WARN] -bootstrap-expect 4: a cluster of 4 voters tolerates the loss"
+                        + " of 1, the same as a cluster of 3: use an odd number");
     }
 
     @Test
@@ -102,7 +102,7 @@ class TargetFormationTest {
 
         run(Configs.join());
 
-        assertThat(log.lines()).contains("[rqlited] [WARN] this node has founded a cluster and does not lead it yet");
+        assertThat(log.lines()).contains("[rqlited] [WARN] this node has founded a cluster but is not its leader yet");
     }
 
     @Test
@@ -111,7 +111,7 @@ class TargetFormationTest {
 
         assertThatThrownBy(() -> run(Configs.join(B)))
                 .hasMessage("node is the only node in a single-node cluster, joining other clusters not supported:"
-                        + " to move this node, give it an empty data folder");
+                        + " to move this node, give it an empty data directory");
         assertThat(formation.calls).isEmpty();
     }
 
@@ -132,10 +132,9 @@ class TargetFormationTest {
         run(Configs.boot(3, Configs.SELF, "http://127.0.0.1:4001"));
 
         assertThat(log.lines().getFirst())
-                .isEqualTo(
-                        "[rqlited] [WARN] -join names only this node, [127.0.0.1:4002 http://127.0.0.1:4001]: it tells"
-                                + " nobody of itself and with -bootstrap-expect 3 waits for others to name it; give every node"
-                                + " the same list of all 3");
+                .isEqualTo("[rqlited] [WARN] -join names only this node, [127.0.0.1:4002"
+                        + " http://127.0.0.1:4001]: it contacts no other node, and with -bootstrap-expect"
+                        + " 3 waits for the others to contact it; give every node the same list of all 3");
     }
 
     @Test

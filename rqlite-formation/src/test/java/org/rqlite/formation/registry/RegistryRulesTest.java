@@ -100,7 +100,7 @@ class RegistryRulesTest {
                 .isInstanceOfSatisfying(
                         Action.Stop.class,
                         stop -> assertThat(stop.reason())
-                                .contains("belongs to cluster " + OWN, "names cluster " + OTHER, "untouched"));
+                                .contains("belongs to cluster " + OWN, "names cluster " + OTHER, "data is unchanged"));
     }
 
     /// As it was left by rqlite, which knows no leases, or by a node that could get none.
@@ -120,7 +120,7 @@ class RegistryRulesTest {
                         Action.Await.class,
                         waiting -> assertThat(waiting.reason())
                                 .contains("the key rqlite/cluster says {\"cluster_id\":\"" + OTHER)
-                                .contains("rqlite/leader this node itself, which has lost its data")
+                                .contains("rqlite/leader names this node itself, which has lost its data")
                                 .contains("rqlited doctor -forget-cluster " + OTHER));
     }
 

@@ -14,8 +14,8 @@ import org.rqlite.security.Caller;
 /// Writes that clients hand over without waiting for them: lined up in memory, gathered into batches, written in order
 /// by one thread. What is queued is lost if the process is killed.
 public final class WriteQueue implements AutoCloseable {
-    static final Outcome.GivenUp STOPPED =
-            new Outcome.GivenUp("this node stopped before it wrote this: send the write to another node");
+    static final Outcome.GivenUp STOPPED = new Outcome.GivenUp(
+            "this node stopped before it executed the queued write: send the write to another node");
 
     private static final System.Logger LOG = System.getLogger(WriteQueue.class.getName());
     private static final Duration END_MAX = Duration.ofSeconds(1); // for an interrupted attempt to return
@@ -64,8 +64,8 @@ public final class WriteQueue implements AutoCloseable {
 
     private OverloadedException full() {
         return new OverloadedException("write queue is full, capacity=" + bounds.capacity() + " memory="
-                + bounds.bytesMax() + ": nothing was queued, send the write again later; a higher -write-queue-capacity"
-                + " or a larger heap holds more");
+                + bounds.bytesMax() + ": nothing was queued, send the write again later; to queue more, raise"
+                + " -write-queue-capacity or the heap size");
     }
 
     // the thread's top frame

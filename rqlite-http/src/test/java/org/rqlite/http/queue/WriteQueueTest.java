@@ -195,7 +195,7 @@ class WriteQueueTest {
             assertThatExceptionOfType(OverloadedException.class)
                     .isThrownBy(() -> queues.put(Duration.ofMillis(50), "refused"))
                     .withMessage("write queue is full, capacity=2 memory=1048576: nothing was queued, send the write"
-                            + " again later; a higher -write-queue-capacity or a larger heap holds more");
+                            + " again later; to queue more, raise -write-queue-capacity or the heap size");
             try (var client = Executors.newSingleThreadExecutor()) {
                 var waiting = client.submit(() -> queues.put("D"));
                 queues.database.open();

@@ -33,8 +33,8 @@ class DiskRoomIT {
                 var refused = execute(cluster.followers().getLast(), "VACUUM");
                 assertThat(refused.statusCode()).isEqualTo(413);
                 assertThat(refused.body())
-                        .matches("VACUUM may take 1\\d{8} bytes of each node's disk for a while, node " + tight.id()
-                                + " has [67]\\d{7}\\s*");
+                        .matches("VACUUM may temporarily need 1\\d{8} bytes of disk space on each node, but node "
+                                + tight.id() + " has [67]\\d{7}\\s*");
             });
             assertThat(execute(leader, "CREATE INDEX large ON t(x)").statusCode())
                     .isEqualTo(413);
@@ -77,8 +77,8 @@ class DiskRoomIT {
             Eventually.passes(() -> leader.execute("INSERT INTO t VALUES (0, 'more')"));
             assertThat(cluster.nodes()).allMatch(TestNode::alive);
             assertThat(leader.log())
-                    .containsOnlyOnce("a disk is nearly full, the database may not grow node=" + tight.id())
-                    .containsOnlyOnce("the disks have room again, the database may grow");
+                    .containsOnlyOnce("a disk is nearly full, the database cannot grow node=" + tight.id())
+                    .containsOnlyOnce("the disks have enough free space again, the database can grow");
         }
     }
 

@@ -53,7 +53,8 @@ class NodeTlsIT {
                     .contains("CREATE TABLE"));
             assertThat(wiped.client().told("GET /status?key=mux.tls", ""))
                     .contains(transport == Locks.Transport.PLAIN ? "disabled" : "enabled");
-            assertThat(wiped.log().contains("whoever reaches it")).isEqualTo(transport != Locks.Transport.MUTUAL);
+            assertThat(wiped.log().contains("anyone who can connect to it"))
+                    .isEqualTo(transport != Locks.Transport.MUTUAL);
 
             var gone = cluster.leader();
             var asked = cluster.node(gone.number() % 3 + 1);
@@ -78,7 +79,8 @@ class NodeTlsIT {
             var foreign = Authority.make(folder, "foreign");
 
             for (var stranger : List.of(
-                    new Stranger(List.of(), "wants TLS, and this node dials without", "it speaks without TLS"),
+                    new Stranger(
+                            List.of(), "requires TLS, but this node connects without TLS", "it speaks without TLS"),
                     new Stranger(
                             locks.presenting(locks.ca().issue("web", Locks.HOSTS))
                                     .between(Locks.Transport.TLS),

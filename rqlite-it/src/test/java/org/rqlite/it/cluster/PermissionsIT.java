@@ -141,7 +141,7 @@ class PermissionsIT {
             other.flags(Locks.all(join, List.of("-join-as", "join-read-only", "-join-attempts", "99")));
             other.launch();
             Eventually.passes(() ->
-                    assertThat(other.log()).contains("unauthorized: give -join-as a user with the permission join"));
+                    assertThat(other.log()).contains("unauthorized: set -join-as to a user with the join permission"));
             other.crash();
             assertThat(leader.status().members()).isEqualTo(1);
 
@@ -175,7 +175,7 @@ class PermissionsIT {
             cluster.nodes().forEach(TestNode::launch);
 
             for (var node : cluster.nodes()) {
-                Eventually.passes(() -> assertThat(node.log()).contains("unauthorized: give -join-as"));
+                Eventually.passes(() -> assertThat(node.log()).contains("unauthorized: set -join-as"));
                 assertThat(node.status().clusterId()).isEmpty();
             }
         }

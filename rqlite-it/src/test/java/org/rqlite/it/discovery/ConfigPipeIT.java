@@ -21,7 +21,7 @@ class ConfigPipeIT {
         assertThat(doctor("echo '{\"name\":\"localhost\",\"port\":24002}'"))
                 .contains("ok       discovery: found ")
                 .contains("127.0.0.1:24002");
-        assertThat(doctor("true")).contains("nothing came through it: does the command before it fail?");
+        assertThat(doctor("true")).contains("it is empty: check the command that writes to it");
     }
 
     private String doctor(String command) throws IOException, InterruptedException {

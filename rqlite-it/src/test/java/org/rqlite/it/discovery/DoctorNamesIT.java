@@ -90,10 +90,10 @@ class DoctorNamesIT {
     void findsAddressesAtWhichNobodyAnswers() {
         asked("dns", "dead", temp.resolve("data"))
                 .hasWarning(CHECK, "found 2 addresses")
-                .hasWarning(CHECK, network().deadAddress() + ":4002: nobody answers");
+                .hasWarning(CHECK, network().deadAddress() + ":4002: no answer");
         asked("dns-srv", "lost", temp.resolve("data"))
                 .hasWarning(CHECK, "found 2 addresses")
-                .hasWarning(CHECK, node.raft().replace(":4002", ":4009") + ": nobody answers");
+                .hasWarning(CHECK, node.raft().replace(":4002", ":4009") + ": no answer");
     }
 
     @Test

@@ -34,14 +34,14 @@ abstract class DoctorRegistryContract {
 
             mode.put("leader", "{\"id\":\"9\",\"addr\":\"127.0.0.1:" + Ports.free() + "\"}");
             asked(mode, "test")
-                    .hasWarning(CHECK, "the key test/cluster is missing, a leader is registered")
-                    .hasWarning(CHECK, "node 9, the leader by the key, does not answer at 127.0.0.1:");
+                    .hasWarning(CHECK, "the key test/cluster is missing, but a leader is registered")
+                    .hasWarning(CHECK, "node 9, the leader according to the key, does not answer at 127.0.0.1:");
 
             mode.put("cluster", "rubbish");
             mode.put("leader", "rubbish");
             asked(mode, "test")
-                    .hasError(CHECK, "the key test/cluster holds no entry of a cluster")
-                    .hasError(CHECK, "the key test/leader names no address");
+                    .hasError(CHECK, "the key test/cluster does not hold a valid cluster entry")
+                    .hasError(CHECK, "the key test/leader does not hold a valid address");
 
             mode.server().kill();
             asked(mode, "test").hasError(CHECK, "127.0.0.1:" + mode.server().port());
@@ -57,7 +57,7 @@ abstract class DoctorRegistryContract {
             leader.launchWith(mode.flags("test").toArray(String[]::new)).awaitReady();
             asked(mode, "test")
                     .hasOk(CHECK, "test belongs to cluster ")
-                    .hasOk(CHECK, "node 1 at " + leader.raft() + " leads, as the key says");
+                    .hasOk(CHECK, "node 1 at " + leader.raft() + " is the leader, as the key says");
 
             // the entry of a cluster that has no leader, and one whose leader is another by now
             var cluster = mode.get("cluster").orElseThrow();
@@ -65,20 +65,20 @@ abstract class DoctorRegistryContract {
             asked(mode, "down").hasWarning(CHECK, "has no leader");
             put(mode, "old", "cluster", cluster);
             put(mode, "old", "leader", mode.get("leader").orElseThrow().replace("\"id\":\"1\"", "\"id\":\"3\""));
-            asked(mode, "old").hasWarning(CHECK, "the key names node 3 as leader, that node says it is 1");
+            asked(mode, "old").hasWarning(CHECK, "the key names node 3 as leader, but that node says the leader is 1");
 
             stranger.start().terminate(); // founds a cluster of its own
             asked(mode, "test", stranger.data()).hasError(CHECK, "test belongs to cluster ");
             Doctor.HERE
                     .asked(flags(mode.flags("test"), "1", home.resolve("none")))
-                    .hasError(CHECK, "has this node's id, 1, and another data folder");
+                    .hasError(CHECK, "has this node's id, 1, but a different data directory");
 
             follower.launchWith(mode.flags("test").toArray(String[]::new)).awaitReady();
             Doctor.HERE
                     .asked(flags(mode.flags("test"), "4", home.resolve("none")))
                     .hasError(CHECK, "the node at " + follower.raft() + " has this node's id, 4");
             follower.terminate();
-            asked(mode, "test").hasWarning(CHECK, follower.raft() + ": nobody answers");
+            asked(mode, "test").hasWarning(CHECK, follower.raft() + ": no answer");
         }
     }
 

@@ -36,7 +36,7 @@ class CheckFlagIT {
         node.launchWith("-check", "-bootstrap-expect", "1", "-join", node.raft() + "," + silent)
                 .awaitReady();
 
-        assertThat(node.log()).contains("[WARN] check WARNING  join: " + silent + ": nobody answers; cure: start");
+        assertThat(node.log()).contains("[WARN] check WARNING  join: " + silent + ": no answer; cure: start");
     }
 
     @Test

@@ -28,11 +28,11 @@ class DoctorMachineIT {
 
         assertThat(diagnosis.status()).as("%s", diagnosis).isZero();
         diagnosis
-                .hasOk("flags", "they fit together")
+                .hasOk("flags", "the flags are consistent")
                 .hasOk("data-folder", "can be written")
                 .hasOk("fsync", " ms, the median of ")
                 .hasOk("open-files", "at most ")
-                .hasOk("addresses", "others are told 127.0.0.1:")
+                .hasOk("addresses", "this node advertises 127.0.0.1:")
                 .hasOk("ports", "both are free");
         assertThat(temp.resolve("data")).as("nothing is started").doesNotExist();
     }
@@ -64,7 +64,7 @@ class DoctorMachineIT {
                             "-raft-addr",
                             node.raft(),
                             node.data().toString()))
-                    .hasOk("ports", "in use, and the node of this data folder is running");
+                    .hasOk("ports", "in use, and the node of this data directory is running");
         }
     }
 

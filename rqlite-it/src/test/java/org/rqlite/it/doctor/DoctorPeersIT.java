@@ -47,18 +47,22 @@ class DoctorPeersIT {
 
         Doctor.HERE
                 .asked(flags("2", "http://" + running.raft(), silent))
-                .hasError("join", "http://" + running.raft() + " is a node-to-node port and no HTTP API");
-        Doctor.HERE.asked(flags("2", running.raft(), silent)).hasWarning("join", silent + ": nobody answers");
+                .hasError("join", "http://" + running.raft() + " is a node-to-node port, not an HTTP API");
+        Doctor.HERE.asked(flags("2", running.raft(), silent)).hasWarning("join", silent + ": no answer");
     }
 
     @Test
     void findsANodeIdThatARunningNodeHas() {
         Doctor.HERE
                 .asked(flags("1", running.raft()))
-                .hasError("join", "the node at " + running.raft() + " has this node's id, 1, and another data folder");
+                .hasError(
+                        "join",
+                        "the node at " + running.raft() + " has this node's id, 1, but a different data directory");
         Doctor.HERE
                 .asked(flags("1", running.api()))
-                .hasError("join", "the node at " + running.api() + " has this node's id, 1, and another data folder");
+                .hasError(
+                        "join",
+                        "the node at " + running.api() + " has this node's id, 1, but a different data directory");
     }
 
     @Test

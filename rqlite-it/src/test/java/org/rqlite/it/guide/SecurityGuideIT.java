@@ -50,9 +50,9 @@ class SecurityGuideIT {
                         .isEqualTo(step.output());
             assertThat(home.resolve("node.log"))
                     .content()
-                    .doesNotContain("plain passwords", "whoever reaches it", "[ERROR]");
+                    .doesNotContain("plain-text passwords", "anyone who can connect to it", "[ERROR]");
             assertThat(shell.type("rqlited hash-password < /dev/null || echo $?"))
-                    .isEqualTo("fatal: a password has 1 to 72 bytes\n1\n");
+                    .isEqualTo("fatal: a password must be 1 to 72 bytes long\n1\n");
             assertThat(shell.type("rqlited hash-password hush || echo $?"))
                     .startsWith("usage:")
                     .endsWith("2\n")

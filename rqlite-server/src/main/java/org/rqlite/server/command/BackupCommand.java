@@ -30,14 +30,14 @@ record BackupCommand(List<String> arguments, PrintStream output, PrintStream err
             usage: rqlited backup verify [-timeout DURATION] FILE|URL
                    rqlited backup verify [-timeout DURATION] -config FILE
 
-            Fetches a backup into TMPDIR, checks its SHA-256 and PRAGMA quick_check, and prints its tables with
-            their rows. Needs no node, and changes nothing.
+            Downloads a backup into TMPDIR, checks its SHA-256, runs PRAGMA quick_check, and prints its tables with
+            their row counts. It does not need a running node, and it changes nothing.
               FILE|URL   a path, s3://BUCKET/KEY, gs://BUCKET/NAME or https://HOST/PATH; credentials come from
                          the environment
-              -config    a file of -auto-backup or -auto-restore: checks the backup that a restore would take
-              -timeout   of the download (default 1h)
+              -config    an -auto-backup or -auto-restore file; checks the backup that a restore would use
+              -timeout   time limit for the download (default 1h)
 
-            Ends with 0 if the backup is whole and holds rows, else with 1.
+            The exit status is 0 if the backup is intact and holds rows, and 1 otherwise.
             """;
 
     ExitCode run() {

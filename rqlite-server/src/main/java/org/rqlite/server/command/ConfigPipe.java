@@ -52,9 +52,9 @@ public final class ConfigPipe {
         try {
             var text = reading.get(longest.toMillis(), TimeUnit.MILLISECONDS);
             if (!text.isBlank()) return text;
-            throw fault(pipe, "nothing came through it: does the command before it fail?");
+            throw fault(pipe, "it is empty: check the command that writes to it");
         } catch (TimeoutException _) {
-            throw fault(pipe, "nobody has written to it and closed it within " + longest.toSeconds() + "s");
+            throw fault(pipe, "it was not written and closed within " + longest.toSeconds() + "s");
         } catch (ExecutionException e) {
             throw fault(pipe, String.valueOf(e.getCause()));
         } catch (InterruptedException _) {

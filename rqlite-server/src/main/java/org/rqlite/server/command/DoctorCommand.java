@@ -34,14 +34,14 @@ record DoctorCommand(List<String> arguments, PrintStream output, PrintStream err
             usage: rqlited doctor [-json] [flags of the node] <data directory>
                    rqlited doctor -forget-cluster ID [-disco flags of the node]
 
-            Looks for what keeps a node from starting or from finding the others; starts nothing.
-            Takes the same flags as the node, and these:
+            Checks for problems that keep a node from starting or from finding other nodes. It starts no node.
+            It takes the same flags as the node, and also these:
 
-              -json               print an array of objects instead of lines
-              -forget-cluster ID  let Consul or etcd forget a cluster that is gone for good, named by the id that the
-                                  key says; refused while a node of it answers
+              -json               print the findings as a JSON array
+              -forget-cluster ID  remove a cluster that is gone for good from Consul or etcd; ID is the cluster id
+                                  stored in the key; refused while a node of that cluster answers
 
-            Ends with 0 if all is well or a warning was found, with 1 if an error was found.
+            The exit status is 1 if an error was found, and 0 otherwise, even if there are warnings.
             """;
 
     ExitCode run() {
@@ -105,7 +105,8 @@ record DoctorCommand(List<String> arguments, PrintStream output, PrintStream err
         try (var discovery = ServerConfig.discovery(line, plugins.discovery())
                 .orElseThrow(() -> new IllegalArgumentException("-disco-mode is not given"))) {
             if (!(discovery.client() instanceof RegistryDiscovery registry)) {
-                throw new IllegalArgumentException("-disco-mode " + discovery.mode() + " keeps no key of a cluster");
+                throw new IllegalArgumentException("-disco-mode " + discovery.mode()
+                        + " does not store a cluster key, so there is nothing to forget");
             }
             var outcome = new ForgetCluster(new RegistryCheckup(discovery.key(), registry)).run(UUID.fromString(id));
             var severity = outcome.done() ? Severity.OK : Severity.ERROR;

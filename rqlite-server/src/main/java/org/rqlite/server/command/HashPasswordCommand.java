@@ -22,8 +22,8 @@ record HashPasswordCommand(List<String> arguments, PrintStream output, PrintStre
     private static final String USAGE = """
             usage: rqlited hash-password [< FILE]
 
-            Prints a bcrypt hash to put in the place of a password in the file of -auth. Asks for the password at a
-            terminal, else reads the first line of its input. It takes no argument: other users could see that.
+            Prints a bcrypt hash to use in place of a password in the -auth file. It prompts for the password on a
+            terminal, or reads the first line of standard input. It takes no argument, which other users could see.
             """;
 
     ExitCode run() {
@@ -35,10 +35,10 @@ record HashPasswordCommand(List<String> arguments, PrintStream output, PrintStre
         try {
             var password = read();
             output.println(Password.hash(password, new SecureRandom())
-                    .orElseThrow(() -> new IOException("a password has 1 to 72 bytes")));
+                    .orElseThrow(() -> new IOException("a password must be 1 to 72 bytes long")));
             return ExitCode.CLEAN;
         } catch (CharacterCodingException _) {
-            error.println("fatal: the password is no text in UTF-8");
+            error.println("fatal: the password is not valid UTF-8");
         } catch (IOException e) {
             error.println("fatal: " + e.getMessage());
         }

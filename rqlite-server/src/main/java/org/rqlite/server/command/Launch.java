@@ -132,7 +132,8 @@ public record Launch(List<String> arguments, PrintStream output, PrintStream err
         Remarks.swallowed(line, arguments)
                 .ifPresent(cure -> LOG.log(
                         Level.WARNING,
-                        "the data directory is " + line.dataFolder() + ": if that is a switch's, " + cure));
+                        "the data directory is " + line.dataFolder()
+                                + ": if that was meant as the value of a boolean flag, " + cure));
         RaftTimes.problems(line).stream().findFirst().ifPresent(problem -> {
             throw new StartException("failed to open store: creating the raft system failed: " + problem);
         });

@@ -34,20 +34,20 @@ record RecoverCommand(List<String> arguments, PrintStream output, PrintStream er
     private static final String USAGE = """
             usage: rqlited recover [-from FILE] [flags of the node] <data directory>
 
-            For a cluster that cannot go on: most of its nodes have lost their disks, or a database is lost or damaged
-            that no other node has. Makes this node the first one of a new cluster, with all that its data directory
-            holds, the log included; or with the database in FILE: your latest backup, or a db/db.sqlite of any node
-            that is stopped, this one included; a -wal beside it is read, too.
+            Use this command when most nodes of a cluster have lost their disks, or when a database is lost or damaged
+            and no other node has a copy. It makes this node the first node of a new cluster, with everything in its
+            data directory, including the log, or with the database in FILE. FILE is your latest backup or the
+            db/db.sqlite of any stopped node, including this one. A -wal file next to it is also read.
 
-            What that means:
-              - Writes that this node, or FILE, does not hold are missing. There may be writes whose client was told of
-                an error or of nothing: if that client wrote again, they are there twice.
+            Consequences:
+              - Writes that this node, or FILE, does not hold are lost. Writes whose client received an error or no
+                response may be present: if the client retried them, they are present twice.
               - The other nodes of the old cluster do not belong to the new one: stop them, empty their data directories
                 and let them join this node. Do not do this while a majority of the old cluster still works.
 
-            FILE is only read. What the data directory held is moved into a directory within it, and nothing is deleted.
-            Of the flags only -node-id and -fk count; without them the node keeps what it had.
-            Ends with 0 if it is done, else with 1: then all is as it was.
+            FILE is only read. The old contents of the data directory are moved to a subdirectory, not deleted.
+            Only the node flags -node-id and -fk have an effect; without them the node keeps its previous values.
+            The exit status is 0 on success, and 1 on failure, in which case nothing was changed.
             """;
 
     ExitCode run() {
@@ -88,8 +88,8 @@ record RecoverCommand(List<String> arguments, PrintStream output, PrintStream er
             output.print("""
                     %s is now the data directory of node %s, the only one of a new cluster, which begins with the
                     database that was in %s
-                    What it held before is in %s: delete that once you miss nothing.
-                    Start the node as always. Stop the other nodes of the old cluster, empty their data directories, and
+                    The previous contents are in %s: delete them once you are sure that no data is missing.
+                    Start the node as usual. Stop the other nodes of the old cluster, empty their data directories, and
                     let them join this one.
                     """.formatted(data, done.nodeId(), from.isEmpty() ? data : from, done.replaced()));
             return ExitCode.CLEAN;

@@ -27,7 +27,8 @@ record AddressCheck(CommandLine line) implements Check {
         if (findings.isEmpty()) {
             findings.add(Finding.ok(
                     name(),
-                    "others are told " + Addresses.httpAdvertised(line) + " and " + Addresses.raftAdvertised(line)));
+                    "this node advertises " + Addresses.httpAdvertised(line) + " and "
+                            + Addresses.raftAdvertised(line)));
         }
         return findings;
     }
@@ -38,24 +39,28 @@ record AddressCheck(CommandLine line) implements Check {
         try {
             var addresses = host.isEmpty() ? new InetAddress[0] : InetAddress.getAllByName(host);
             if (host.isEmpty() || addresses[0].isAnyLocalAddress()) {
-                findings.add(Finding.error(name(), "others are told " + text + ", which leads nowhere", "set " + flag));
+                findings.add(Finding.error(
+                        name(),
+                        "this node advertises " + text + ", which other machines cannot connect to",
+                        "set " + flag));
             } else if (addresses[0].isLoopbackAddress() && leavesMachine()) {
                 findings.add(Finding.warning(
                         name(),
-                        "others are told " + text + ", which leads each of them to itself",
+                        "this node advertises " + text + ", a loopback address that other machines cannot reach",
                         "set " + flag + " to an address that the other machines reach"));
             } else if (port.equals("http")
                     && addresses[0] instanceof Inet6Address
                     && addresses[0].isLinkLocalAddress()) {
                 findings.add(Finding.warning(
                         name(),
-                        "clients are told " + text + ", which each machine knows by another zone",
-                        "set " + flag + " to a name or an address that is no link-local one"));
+                        "clients are directed to " + text
+                                + ", a link-local address whose zone differs from machine to machine",
+                        "set " + flag + " to a name or an address that is not link-local"));
             }
         } catch (UnknownHostException _) {
             findings.add(Finding.error(
                     name(),
-                    "others are told " + text + ", a name that does not resolve here",
+                    "this node advertises " + text + ", a name that does not resolve here",
                     "check the name and this machine's DNS, or set " + flag));
         }
     }

@@ -14,7 +14,8 @@ import org.rqlite.server.flags.ListenAddress;
 /// @param client needs the permission `status`
 record DifferenceCheck(CommandLine line, ApiClient client) implements Check {
     private static final String CURE =
-            "no majority says which node is right: compare these rows on all nodes with level=none, take the wrong node"
+            "there is no majority to decide which node is right: compare these rows on all nodes with"
+                    + " level=none, take the wrong node"
                     + " out (DELETE /remove), empty its data directory and start it again with -join";
 
     @Override
@@ -29,7 +30,7 @@ record DifferenceCheck(CommandLine line, ApiClient client) implements Check {
                 address -> ApiVisit.verification(client, (client.isHttps() ? "https://" : "http://") + address));
         if (told.isEmpty()) return List.of(); // it does not run, or knows no leader
         if (!told.get().text("state").orElse("").equals("undecided")) {
-            return List.of(Finding.ok(name(), "no difference between nodes is left to a person"));
+            return List.of(Finding.ok(name(), "no difference between nodes needs manual repair"));
         }
         return told.get().values("differences").stream().map(this::finding).toList();
     }

@@ -51,12 +51,12 @@ record DiscoveryCheck(CommandLine line, Security security, Map<String, Discovery
         var expected = line.whole("bootstrap-expect");
         var text = "found " + addresses.size() + " addresses, " + String.join(" ", addresses);
         if (addresses.isEmpty()) {
-            findings.add(Finding.error(name(), "the name holds no addresses", "add the nodes' addresses to it"));
+            findings.add(Finding.error(name(), "the DNS name has no addresses", "add the nodes' addresses to it"));
         } else if (addresses.size() < expected) {
             findings.add(Finding.warning(
                     name(),
                     text + ", and -bootstrap-expect is " + expected,
-                    "add the missing nodes' addresses: the cluster forms once so many are there"));
+                    "add the missing nodes' addresses: the cluster forms once that many nodes are found"));
         } else findings.add(Finding.ok(name(), text));
         findings.addAll(new Visit(name(), line, security).look(Targets.others(line, Targets.parsed(addresses))));
         return findings;

@@ -89,7 +89,9 @@ public final class Doctor {
             return look.get(Math.max(0, nanos), TimeUnit.NANOSECONDS);
         } catch (TimeoutException _) {
             return List.of(Finding.error(
-                    check.name(), "no result within " + patience.toSeconds() + " s", "look at what it looks at"));
+                    check.name(),
+                    "no result within " + patience.toSeconds() + " s",
+                    "check by hand whether the disk, network or service involved responds"));
         } catch (ExecutionException e) {
             return List.of(Finding.error(check.name(), "failed: " + e.getCause(), ""));
         }

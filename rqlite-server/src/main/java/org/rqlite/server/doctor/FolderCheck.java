@@ -37,7 +37,7 @@ record FolderCheck(CommandLine line) implements Check {
 
     private void room(long room, Path folder, List<Finding> findings) {
         var text = "%d MB free for %s".formatted(room >> 20, folder);
-        var cure = "free some room: a node whose disk is full stops";
+        var cure = "free some disk space: a node stops when its disk is full";
         if (room < ROOM_LEAST) findings.add(Finding.error(name(), text, cure));
         else if (room < ROOM_GOOD) findings.add(Finding.warning(name(), text, cure));
     }
@@ -48,23 +48,24 @@ record FolderCheck(CommandLine line) implements Check {
         if (!owner.equals(user)) {
             findings.add(Finding.warning(
                     name(),
-                    folder + " belongs to user " + owner + ", this is " + user,
-                    "run the node as " + owner + ", or chown the folder with all that is in it"));
+                    folder + " belongs to user " + owner + ", but this command runs as " + user,
+                    "run the node as " + owner + ", or change the owner of the directory with chown -R"));
         }
         var state = FolderState.read(folder);
         state.holder()
                 .ifPresent(holder -> findings.add(Finding.warning(
                         name(),
                         folder + " is in use by process " + holder,
-                        "a second node cannot start on it; if that is this node running, all is well")));
-        state.damage().ifPresent(damage -> findings.add(Finding.error(name(), damage, "see there")));
+                        "a second node cannot start on it; if that process is this node, no action is needed")));
+        state.damage()
+                .ifPresent(damage -> findings.add(Finding.error(name(), damage, "follow the advice in the message")));
         state.node().ifPresent(node -> {
             var wanted = line.word("node-id");
             if (!wanted.isEmpty() && !wanted.equals(node.nodeId())) {
                 findings.add(Finding.error(
                         name(),
-                        "it belongs to node " + node.nodeId() + ", -node-id says " + wanted,
-                        "start with -node-id " + node.nodeId() + ", or give the new node an empty folder"));
+                        "it belongs to node " + node.nodeId() + ", but -node-id is " + wanted,
+                        "start with -node-id " + node.nodeId() + ", or give the new node an empty data directory"));
             }
         });
     }

@@ -34,8 +34,7 @@ record ForceCheck(CommandLine line) implements Check {
         return List.of(
                 millis < SLOW_MILLIS
                         ? Finding.ok(name(), text)
-                        : Finding.warning(
-                                name(), text, "use a faster disk: each group of writes waits for one such write"));
+                        : Finding.warning(name(), text, "use a faster disk: each batch of writes waits for one fsync"));
     }
 
     private static double measure(Path folder) throws IOException {

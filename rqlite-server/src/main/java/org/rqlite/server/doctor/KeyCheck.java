@@ -32,14 +32,16 @@ record KeyCheck(String check, CommandLine line, Security security) {
                                 ? Finding.ok(check, "no cluster is registered at " + registry.root())
                                 : Finding.warning(
                                         check,
-                                        "the key " + registry.root() + "/cluster is missing, a leader is registered",
-                                        "start a member of that cluster: it writes the key; if none is left, delete the key "
+                                        "the key " + registry.root()
+                                                + "/cluster is missing, but a leader is registered",
+                                        "start a node of that cluster, which restores the key; if none"
+                                                + " is left, delete the key "
                                                 + registry.root() + "/leader"));
             case RegistryCheckup.Cluster.Rubbish _ ->
                 findings.add(Finding.error(
                         check,
-                        "the key " + registry.root() + "/cluster holds no entry of a cluster",
-                        "delete it, unless it belongs to something else: then choose another -disco-key"));
+                        "the key " + registry.root() + "/cluster does not hold a valid cluster entry",
+                        "delete it, or choose another -disco-key if another application uses it"));
             case RegistryCheckup.Cluster.Founding(var founder) ->
                 findings.add(Finding.ok(check, "node " + founder + " is founding the cluster of " + registry.root()));
             case RegistryCheckup.Cluster.Formed(var id, var founder) ->
@@ -73,8 +75,9 @@ record KeyCheck(String check, CommandLine line, Security security) {
         if (own.isPresent() && !own.get().equals(id)) {
             return Finding.error(
                     check,
-                    "%s belongs to cluster %s, this node's data folder to %s".formatted(registry.root(), id, own.get()),
-                    "give this node the -disco-key of its own cluster, or an empty data folder");
+                    "%s belongs to cluster %s, but this node's data directory belongs to %s"
+                            .formatted(registry.root(), id, own.get()),
+                    "give this node the -disco-key of its own cluster, or an empty data directory");
         }
         if (own.isEmpty() && keys.leader() instanceof RegistryCheckup.Leader.Absent) {
             return Finding.warning(
@@ -92,8 +95,8 @@ record KeyCheck(String check, CommandLine line, Security security) {
             case RegistryCheckup.Leader.Rubbish _ ->
                 Finding.error(
                         check,
-                        "the key " + registry.root() + "/leader names no address",
-                        "a leader writes it anew within seconds; with no cluster there, delete it");
+                        "the key " + registry.root() + "/leader does not hold a valid address",
+                        "a running leader rewrites the key within seconds; if there is no cluster, delete the key");
             case RegistryCheckup.Leader.At leader -> leader(leader);
         };
     }
@@ -105,11 +108,11 @@ record KeyCheck(String check, CommandLine line, Security security) {
                 key.apiUrl().isEmpty() ? Optional.<String>empty() : ApiVisit.leaderId(security.client(), key.apiUrl());
         if (leads.isPresent()) {
             return leads.get().equals(id)
-                    ? Finding.ok(check, "node " + id + " at " + address + " leads, as the key says")
+                    ? Finding.ok(check, "node " + id + " at " + address + " is the leader, as the key says")
                     : Finding.warning(
                             check,
-                            "the key names node " + id + " as leader, that node says it is " + leads.get(),
-                            "the new leader writes it within seconds; if not, see its log");
+                            "the key names node " + id + " as leader, but that node says the leader is " + leads.get(),
+                            "the new leader updates the key within seconds; if it does not, see its log");
         }
         var target = JoinTarget.parse(address);
         var kind = target.map(at -> PortKind.at(at.address())).orElse(PortKind.OTHER);
@@ -117,9 +120,10 @@ record KeyCheck(String check, CommandLine line, Security security) {
                 ? Finding.ok(check, "node " + id + " at " + address + " answers")
                 : Finding.warning(
                         check,
-                        "node %s, the leader by the key, does not answer at %s".formatted(id, address),
-                        "while it runs, check address and firewall; else its key ends by itself, but for one of rqlite or"
-                                + " without a lease: delete that if the cluster is gone for good");
+                        "node %s, the leader according to the key, does not answer at %s".formatted(id, address),
+                        "if that node is running, check the address and firewall; otherwise its key"
+                                + " expires, unless rqlite wrote it or it has no lease: delete such a key if the"
+                                + " cluster is gone for good");
     }
 
     private Optional<UUID> own() {

@@ -26,7 +26,7 @@ record PortCheck(CommandLine line) implements Check {
         if (http.isEmpty() || raft.isEmpty()) return List.of(); // said elsewhere
         var closed = new ListenPorts(http.get(), raft.get()).closed();
         if (closed.isEmpty()) return List.of(Finding.ok(name(), "both are free"));
-        if (runs()) return List.of(Finding.ok(name(), "in use, and the node of this data folder is running"));
+        if (runs()) return List.of(Finding.ok(name(), "in use, and the node of this data directory is running"));
         return closed.stream()
                 .map(port -> Finding.error(name(), port.obstacle()))
                 .toList();

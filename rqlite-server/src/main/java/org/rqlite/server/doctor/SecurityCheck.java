@@ -100,7 +100,7 @@ record SecurityCheck(CommandLine line, Security security, Optional<String> fault
                 .mapToObj(at -> Finding.warning(
                         name(),
                         "%s: certificate %d is not the issuer of the one before".formatted(file, at + 1),
-                        "put the node's own first, and each issuer behind what it has signed"))
+                        "put the node's certificate first, and each issuer after the certificate that it signed"))
                 .findFirst();
     }
 
@@ -120,7 +120,7 @@ record SecurityCheck(CommandLine line, Security security, Optional<String> fault
             var text = new CertificateText(tls.chain().getFirst());
             return Finding.ok(
                     name(),
-                    "%s: %s, until %s, for who trusts %s"
+                    "%s: %s, until %s, valid for clients that trust %s"
                             .formatted(
                                     own.certificate(),
                                     text,
@@ -130,11 +130,14 @@ record SecurityCheck(CommandLine line, Security security, Optional<String> fault
             var text = "%s would be refused at %s: %s".formatted(own.certificate(), address, e.getMessage());
             if (!forNodes)
                 return Finding.warning(
-                        name(), text, "have it name the host of -http-adv-addr, to which redirects lead");
+                        name(),
+                        text,
+                        "use a certificate that names the host of -http-adv-addr, which redirects point to");
             return Finding.error(
                     name(),
                     text,
-                    "have -node-ca-cert sign one for servers and clients that names this host, or the name of -node-verify-server-name");
+                    "use a certificate for both server and client authentication that is signed by"
+                            + " -node-ca-cert and names this host or the value of -node-verify-server-name");
         }
     }
 }

@@ -82,19 +82,19 @@ record Visit(String check, CommandLine line, Security security) {
             case SILENT ->
                 List.of(Finding.warning(
                         check,
-                        text + ": nobody answers",
-                        "start that node if it does not run; else check address, port and firewall"));
+                        text + ": no answer",
+                        "start that node if it is not running; otherwise check the address, port and firewall"));
             case NODE ->
                 target instanceof JoinTarget.Url
                         ? List.of(Finding.error(
                                 check,
-                                text + " is a node-to-node port and no HTTP API",
+                                text + " is a node-to-node port, not an HTTP API",
                                 "write " + target.address().text() + ", or name the HTTP port"))
                         : known(text);
             case HTTP -> api(target, false);
             case HTTPS -> api(target, true);
             case TLS -> secure(target);
-            case OTHER -> List.of(Finding.error(check, text + " is no port of a node", "check host and port"));
+            case OTHER -> List.of(Finding.error(check, text + " is not a port of a node", "check host and port"));
         };
     }
 
@@ -103,8 +103,8 @@ record Visit(String check, CommandLine line, Security security) {
         if (security.peers().dialing().isPresent()) return known(target.text());
         return List.of(Finding.error(
                 check,
-                target.text() + " speaks TLS alone, and this node dials without",
-                "give it -node-cert and -node-key, and a -node-tls-mode other than allow"));
+                target.text() + " accepts only TLS, but this node connects without TLS",
+                "give this node -node-cert and -node-key, and a -node-tls-mode other than allow"));
     }
 
     private List<Finding> known(String address) {
@@ -129,7 +129,7 @@ record Visit(String check, CommandLine line, Security security) {
             return Finding.warning(
                     check,
                     address + " fails the TLS handshake: " + e.getMessage(),
-                    "mend that before this node gets -node-tls-mode prefer");
+                    "fix this before you set -node-tls-mode prefer on this node");
         }
     }
 
@@ -155,8 +155,8 @@ record Visit(String check, CommandLine line, Security security) {
     private Finding stranger(String text) {
         return Finding.warning(
                 check,
-                text + " answers, but does not say who it is",
-                "check host and port, that node's log, and that all nodes run releases that go together");
+                text + " answers, but does not identify itself as a node",
+                "check host and port, that node's log, and that all nodes run compatible releases");
     }
 
     private List<Finding> api(JoinTarget target, boolean tls) {
@@ -164,8 +164,8 @@ record Visit(String check, CommandLine line, Security security) {
         var client = security.client().of(target);
         var url = new JoinTarget.Url(tls, "", target.address());
         if (tls != (target instanceof JoinTarget.Url given ? given.tls() : client.isHttps())) {
-            return List.of(
-                    Finding.error(check, text + (tls ? " speaks HTTPS" : " speaks no HTTPS"), "write " + url.text()));
+            return List.of(Finding.error(
+                    check, text + (tls ? " speaks HTTPS" : " does not speak HTTPS"), "write " + url.text()));
         }
         var found = ApiVisit.of(client, url.text());
         if (found.isPresent()) return met(text, found.get(), "the HTTP API");
@@ -185,7 +185,7 @@ record Visit(String check, CommandLine line, Security security) {
                     check,
                     "the clock of node %s at %s differs by %d s"
                             .formatted(there.nodeId(), text, there.skew().toSeconds()),
-                    "run an NTP service on all machines: times in statements are the leader's"));
+                    "run an NTP service on all machines: time functions in statements use the leader's clock"));
         }
         return List.of(Finding.ok(check, text + " is " + port + " of node " + there.nodeId()));
     }
@@ -198,17 +198,17 @@ record Visit(String check, CommandLine line, Security security) {
         if (there.nodeId().equals(id) && !there.incarnation().equals(incarnation)) {
             return Optional.of(Finding.error(
                     check,
-                    "the node at " + text + " has this node's id, " + id + ", and another data folder",
-                    "give each node an id of its own; if that one is to be replaced, stop it first"));
+                    "the node at " + text + " has this node's id, " + id + ", but a different data directory",
+                    "give each node an id of its own; if this node replaces that one, stop that one first"));
         }
         var cluster =
                 own.flatMap(FolderState.Node::clusterId).map(Object::toString).orElse("");
         if (!cluster.isEmpty() && !there.cluster().isEmpty() && !cluster.equals(there.cluster())) {
             return Optional.of(Finding.error(
                     check,
-                    "the node at %s belongs to cluster %s, this node's data folder to %s"
+                    "the node at %s belongs to cluster %s, but this node's data directory belongs to %s"
                             .formatted(text, there.cluster(), cluster),
-                    "name nodes of this node's own cluster; to move it, give it an empty data folder"));
+                    "list nodes of this node's own cluster; to move this node, give it an empty data directory"));
         }
         return Optional.empty();
     }

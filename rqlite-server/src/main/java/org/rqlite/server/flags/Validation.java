@@ -158,7 +158,8 @@ public final class Validation {
             check(
                     !invalid.isEmpty(),
                     LaunchCommand.withoutUsers(line.word("join"))
-                            + " holds an invalid join address: write http://user:password@host:port, a comma of the password as %2C");
+                            + " holds an invalid join address: write http://user:password@host:port,"
+                            + " with any comma in the password as %2C");
         } else {
             invalid.forEach(entry -> problems.add(entry + " is an invalid join address" + cure(entry)));
         }
@@ -251,7 +252,7 @@ public final class Validation {
         var host = address.replaceFirst("(?i)^https?://", "");
         return host.indexOf(':') == host.lastIndexOf(':') || host.indexOf('/') >= 0
                 ? ""
-                : ": an IPv6 address stands in brackets, its port behind them, as in [fd00::11]:4002";
+                : ": write an IPv6 address in brackets, followed by the port, as in [fd00::11]:4002";
     }
 
     private void routable(String advertised, String name, String flag) {

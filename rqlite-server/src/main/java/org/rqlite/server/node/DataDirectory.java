@@ -24,7 +24,7 @@ public final class DataDirectory {
     public static Optional<Obstacle> obstacle(Path folder) throws IOException {
         var there = existing(folder);
         if (!Files.isDirectory(there)) {
-            return Optional.of(new Obstacle(there + " cannot be written to: it is a file", "choose another"));
+            return Optional.of(new Obstacle(there + " cannot be written to: it is a file", "choose another path"));
         }
         var closed = Stream.concat(Stream.of(there), OURS.stream().map(folder::resolve))
                 .filter(Files::exists)
@@ -42,11 +42,10 @@ public final class DataDirectory {
         if (!Files.exists(folder.resolve("raft.db"))) return Optional.empty();
         var database = folder.resolve("db.sqlite");
         var cure = Files.exists(database)
-                ? "to take its database over, stop rqlite and run: rqlited recover -from %s %s"
-                        .formatted(database, folder)
-                : "start rqlite on it once more, take a backup from there, and load that into a node with an empty one";
-        return Optional.of(new Obstacle(
-                folder + " is a data directory of rqlite, whose data no node of this program serves", cure));
+                ? "to import its database, stop rqlite and run: rqlited recover -from %s %s".formatted(database, folder)
+                : "start rqlite on it once more, take a backup, and load it into a node with an empty data directory";
+        return Optional.of(
+                new Obstacle(folder + " is a data directory of rqlite, which this program cannot use directly", cure));
     }
 
     private static boolean isOpen(Path path) {

@@ -53,18 +53,18 @@ public record ListenPorts(ListenAddress http, ListenAddress raft) {
     private Obstacle obstacle(String text, String reason, String flag, int port) {
         if (reason.contains("in use")) {
             var cure = http.port() == raft.port()
-                    ? "give -http-addr and -raft-addr ports of their own"
+                    ? "give -http-addr and -raft-addr different ports"
                     : "stop the program that listens there (ss -ltnp sport = :%d), or choose another port"
                             .formatted(port);
             return new Obstacle(text + "the port is in use", cure);
         }
         if (reason.contains("assign")) {
-            var cure = "listen on 0.0.0.0 or an address of this machine, and tell others the rest by -"
+            var cure = "listen on 0.0.0.0 or an address of this machine, and set the address that others use with -"
                     + flag.replace("-", "-adv-");
             return new Obstacle(text + "this machine has no such address", cure);
         }
         if (reason.contains("denied")) {
-            return new Obstacle(text + "this user may not take that port", "choose one above 1023");
+            return new Obstacle(text + "this user is not allowed to listen on that port", "choose a port above 1023");
         }
         return new Obstacle(text + reason, "check the name and this machine's DNS");
     }

@@ -63,12 +63,12 @@ final class Preparation {
                     .closed();
             if (closed.isEmpty()) return;
             FolderState.read(folder).holder().ifPresent(process -> {
-                throw new StartException("the node of " + folder + " runs already, as process " + process);
+                throw new StartException("the node that uses " + folder + " is already running as process " + process);
             });
             var first = closed.getFirst();
             throw refused(first.flag().equals("http-addr") ? "start HTTP server" : "open store", first.obstacle());
         } catch (IOException e) {
-            throw new StartException("failed to look at data directory " + folder, e);
+            throw new StartException("failed to inspect data directory " + folder, e);
         }
     }
 

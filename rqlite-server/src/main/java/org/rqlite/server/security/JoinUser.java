@@ -43,7 +43,8 @@ record JoinUser(String name, Optional<Reloaded<String>> file, Optional<Credentia
                 authorizer);
         if (!user.get().isAnonymous()) return user;
         throw new SecurityFlagException(
-                "the user of -join-as has no plain password in the file of -auth: check the name, or give the password by -join-password-file or "
+                "the -join-as user has no plain-text password in the -auth file: check the name, or"
+                        + " give the password with -join-password-file or "
                         + VARIABLE);
     }
 

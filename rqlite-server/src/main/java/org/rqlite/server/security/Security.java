@@ -71,10 +71,10 @@ public record Security(ApiSecurity api, PeerSecurity peers, ApiClient client, Li
             return Gap.of("has no TLS", "set -node-cert, -node-key, -node-ca-cert and -node-verify-client");
         var config = peers.tls().get().config();
         if (peers.mode() != TlsMode.REQUIRE)
-            return Gap.of("takes connections without TLS", "finish the switch with -node-tls-mode require");
+            return Gap.of("accepts connections without TLS", "finish the switch with -node-tls-mode require");
         if (!config.clients().certificate()) return Gap.of("asks for no certificate", "set -node-verify-client");
         if (config.authorities().isEmpty() && config.clients().name().isEmpty())
-            return Gap.of("takes any certificate of a public authority", "set -node-ca-cert");
+            return Gap.of("accepts any certificate signed by a public CA", "set -node-ca-cert");
         return Optional.empty();
     }
 
@@ -85,7 +85,7 @@ public record Security(ApiSecurity api, PeerSecurity peers, ApiClient client, Li
     public record Gap(String fault, String cure) {
         private static Optional<Gap> of(String fault, String cure) {
             return Optional.of(new Gap(
-                    fault + ": whoever reaches it can read and change all data",
+                    fault + ": anyone who can connect to it can read and change all data",
                     cure + ", or keep it on a network that you trust"));
         }
     }

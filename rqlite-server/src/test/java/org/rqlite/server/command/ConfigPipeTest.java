@@ -48,11 +48,11 @@ class ConfigPipeTest {
         Thread.ofPlatform().daemon().start(() -> write(""));
         assertThatThrownBy(() -> ConfigPipe.taken(line(pipe.toString())))
                 .isInstanceOf(DiscoveryFlagException.class)
-                .hasMessageContaining("the pipe " + pipe + ": nothing came through it");
+                .hasMessageContaining("the pipe " + pipe + ": it is empty");
 
         assertThatThrownBy(() -> ConfigPipe.taken(line(pipe.toString()), Duration.ofMillis(100)))
                 .isInstanceOf(DiscoveryFlagException.class)
-                .hasMessageContaining("nobody has written to it");
+                .hasMessageContaining("it was not written and closed");
     }
 
     @Test

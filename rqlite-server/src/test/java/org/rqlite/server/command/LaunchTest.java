@@ -105,7 +105,7 @@ class LaunchTest {
         assertThat(told())
                 .contains(
                         "clustering failure: discovery mode etcd-kv is not part of this distribution: put the jar of its"
-                                + " provider (rqlite-disco-etcd) into the folder plugins");
+                                + " provider (rqlite-disco-etcd) into the plugins directory");
         assertThat(temp.resolve("data")).doesNotExist();
     }
 

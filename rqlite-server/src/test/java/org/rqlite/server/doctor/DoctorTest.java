@@ -94,7 +94,7 @@ class DoctorTest {
                 data.resolve("node.json"),
                 "{\"format\":1,\"node_id\":\"n1\",\"incarnation\":\"7d530000-0000-4000-8000-000000000001\",\"start_counter\":1}");
 
-        assertError(new FolderCheck(line("-node-id n2")).look(), "it belongs to node n1, -node-id says n2");
+        assertError(new FolderCheck(line("-node-id n2")).look(), "it belongs to node n1, but -node-id is n2");
 
         Files.writeString(data.resolve("node.json"), "{");
         assertError(new FolderCheck(line("-node-id n2")).look(), "node.json is damaged");
@@ -131,7 +131,7 @@ class DoctorTest {
         assertThat(new PortCheck(parse(both)).look())
                 .singleElement()
                 .extracting(Finding::cure)
-                .isEqualTo("give -http-addr and -raft-addr ports of their own");
+                .isEqualTo("give -http-addr and -raft-addr different ports");
     }
 
     @Test
@@ -155,13 +155,13 @@ class DoctorTest {
     void findsAddressesThatLeadNowhere() throws Exception {
         assertError(
                 new AddressCheck(parse("-http-addr 0.0.0.0:4001 data")).look(),
-                "others are told 0.0.0.0:4001, which leads nowhere");
+                "this node advertises 0.0.0.0:4001, which other machines cannot connect to");
         assertError(
                 new AddressCheck(parse("-http-adv-addr nowhere.invalid:4001 data")).look(),
                 "a name that does not resolve here");
         assertThat(new AddressCheck(parse("-join 192.0.2.1:4002 data")).look()).anySatisfy(finding -> {
             assertThat(finding.severity()).isEqualTo(Severity.WARNING);
-            assertThat(finding.text()).contains("leads each of them to itself");
+            assertThat(finding.text()).contains("a loopback address that other machines cannot reach");
         });
     }
 
@@ -178,14 +178,14 @@ class DoctorTest {
         closed.close();
         assertThat(look("127.0.0.1:" + closed.getLocalPort())).anySatisfy(finding -> {
             assertThat(finding.severity()).isEqualTo(Severity.WARNING);
-            assertThat(finding.text()).contains("nobody answers");
+            assertThat(finding.text()).contains("no answer");
         });
         assertError(look("nowhere.invalid:4002"), "nowhere.invalid does not resolve");
-        assertError(look("127.0.0.1:" + speaking(ascii("SSH-2.0-x\r\n")).getLocalPort()), "is no port of a node");
+        assertError(look("127.0.0.1:" + speaking(ascii("SSH-2.0-x\r\n")).getLocalPort()), "is not a port of a node");
         assertError(
                 look("http://127.0.0.1:"
                         + speaking(new byte[] {0, 0, 0, 4, 0, 0, 0, 0, 0}).getLocalPort()),
-                "is a node-to-node port and no HTTP API");
+                "is a node-to-node port, not an HTTP API");
         assertError(
                 look("127.0.0.1:"
                         + speaking(ascii("HTTP/1.1 404 Not Found\r\nContent-Length: 0\r\n\r\n"))
@@ -193,7 +193,7 @@ class DoctorTest {
                 "is not the HTTP API of a node");
         assertThat(look("127.0.0.1:"
                         + speaking(new byte[] {21, 3, 1, 0, 2, 2, 40}).getLocalPort()))
-                .anySatisfy(finding -> assertThat(finding.text()).contains("speaks TLS"));
+                .anySatisfy(finding -> assertThat(finding.text()).contains("accepts only TLS"));
     }
 
     @Test

@@ -43,7 +43,8 @@ class ValidationTest {
                 "-raft-addr a | raft bind address not valid",
                 "-raft-addr a:x | raft bind port not valid",
                 "-raft-addr [FD00::1]:1 -http-addr [fd00:0::1]:1 | HTTP and Raft addresses must differ",
-                "-raft-addr fd00::1:1 | raft bind address not valid: an IPv6 address stands in brackets, its port behind them, as in [fd00::11]:4002",
+                "-raft-addr fd00::1:1 | raft bind address not valid: write an IPv6 address in brackets,"
+                        + " followed by the port, as in [fd00::11]:4002",
                 "-raft-adv-addr a | raft advertised address not valid",
                 "-raft-adv-addr a:x | raft advertised port is not valid",
                 "-raft-addr 0.0.0.0:1 | advertised Raft address is not routable (0.0.0.0), specify it via -raft-addr or -raft-adv-addr",
@@ -54,7 +55,8 @@ class ValidationTest {
                 "-join ftp://a:1 | ftp://a:1 is an invalid join address",
                 "-join http://a:1/b | http://a:1/b is an invalid join address",
                 "-join a:x | a:x is an invalid join address",
-                "-join fd00::1:1 | fd00::1:1 is an invalid join address: an IPv6 address stands in brackets, its port behind them, as in [fd00::11]:4002",
+                "-join fd00::1:1 | fd00::1:1 is an invalid join address: write an IPv6 address in"
+                        + " brackets, followed by the port, as in [fd00::11]:4002",
                 "-join http://localhost:4001 | node cannot join with itself unless bootstrapping",
                 "-join localhost:4001 | node cannot join with itself unless bootstrapping",
                 "-join a:1 -join-attempts 0 | -join-attempts must be 1 to 1000000",

@@ -79,8 +79,8 @@ class SecurityTest {
     @CsvSource({
         "-fk, has no TLS",
         "PAIR, asks for no certificate",
-        "PAIR -node-verify-client, takes any certificate of a public authority",
-        "PAIR CA -node-verify-client -node-tls-mode prefer, takes connections without TLS",
+        "PAIR -node-verify-client, accepts any certificate signed by a public CA",
+        "PAIR CA -node-verify-client -node-tls-mode prefer, accepts connections without TLS",
         "PAIR CA -node-verify-client, ''"
     })
     void whatIsOpenAtTheNodePortIsSaid(String flags, String gap) {

@@ -107,9 +107,9 @@ final class GcsClient implements AutoCloseable {
         try (in) {
             // a page of a list has 1,000 names of 1 KB at most
             return JsonDocument.parse(TextEncoding.decode(in.readNBytes(JsonDocument.CHARACTERS_MAX)))
-                    .orElseThrow(() -> new IOException("the text is not valid JSON"));
+                    .orElseThrow(() -> new IOException("the content is not valid JSON"));
         } catch (CharacterCodingException _) {
-            throw new IOException("the text is not valid JSON");
+            throw new IOException("the content is not valid JSON");
         }
     }
 

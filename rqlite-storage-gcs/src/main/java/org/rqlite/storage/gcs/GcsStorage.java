@@ -57,7 +57,7 @@ record GcsStorage(GcsClient client, String bucket, String path) implements Stora
         var session = done(begin, Set.of())
                 .headers()
                 .firstValue("Location")
-                .orElseThrow(() -> new IOException("the service begins no upload: check the endpoint"));
+                .orElseThrow(() -> new IOException("the service did not start the upload: check the endpoint"));
         try (var file = new RandomAccessFile(copy.file().toFile(), "r")) {
             sendParts(file, URI.create(session));
         }
@@ -84,7 +84,7 @@ record GcsStorage(GcsClient client, String bucket, String path) implements Stora
             if (kept <= at) stalls++;
             at = kept;
         }
-        throw new IOException("the service does not go on with the upload, at byte " + at + " of " + size);
+        throw new IOException("the upload is making no progress, at byte " + at + " of " + size);
     }
 
     private static String crc(Path file) throws IOException {
@@ -121,7 +121,7 @@ record GcsStorage(GcsClient client, String bucket, String path) implements Stora
         if (answer.statusCode() != NOT_FOUND)
             return Optional.of(new Content(answer.body(), facts.get().text("metadata", SUM)));
         answer.body().close();
-        throw new IOException("it was replaced at this moment: try again");
+        throw new IOException("the object was replaced while it was being read: try again");
     }
 
     private Optional<JsonDocument> facts(String name) throws IOException {

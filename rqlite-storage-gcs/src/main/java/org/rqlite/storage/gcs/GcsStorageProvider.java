@@ -27,7 +27,9 @@ public final class GcsStorageProvider implements StorageProvider {
     public Storage open(StorageSettings settings) {
         var endpoint = settings.endpoint("endpoint").orElse(URI.create("https://storage.googleapis.com"));
         if (settings.text("project_id").isPresent()) {
-            LOG.log(Level.WARNING, "sub.project_id has no effect: the name of a bucket says all, and none is created");
+            LOG.log(
+                    Level.WARNING,
+                    "sub.project_id has no effect: the bucket name is sufficient, and no bucket is created");
         }
         var bucket = settings.required("bucket", "the name of a bucket that exists");
         var name = settings.required("name", "the name of the object, such as backups/db.sqlite.gz");

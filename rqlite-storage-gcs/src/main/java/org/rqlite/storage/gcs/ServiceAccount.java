@@ -49,7 +49,7 @@ final class ServiceAccount {
                     KeyFactory.getInstance("RSA").generatePrivate(new PKCS8EncodedKeySpec(der)),
                     new URI(fields.text("token_uri").orElse("https://oauth2.googleapis.com/token")));
         } catch (GeneralSecurityException | IllegalArgumentException _) {
-            throw new IOException("private_key is no RSA key in PKCS#8" + cure);
+            throw new IOException("private_key is not an RSA key in PKCS#8 format" + cure);
         } catch (IOException | URISyntaxException e) {
             throw new IOException(e.getMessage() + cure, e);
         }

@@ -150,7 +150,7 @@ final class S3Storage implements Storage {
         if (message.startsWith("Unable to load credentials")) {
             // behind the list of all places stands why each of them gave none
             return new IOException(
-                    "no credentials: give sub.access_key_id and sub.secret_access_key, or mend one of these: "
+                    "no credentials: give sub.access_key_id and sub.secret_access_key, or fix one of these: "
                             + message.substring(message.indexOf(" : ") + 1).replaceFirst("^: ", ""),
                     failed);
         }

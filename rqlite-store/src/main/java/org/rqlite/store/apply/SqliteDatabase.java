@@ -40,7 +40,7 @@ public final class SqliteDatabase implements AppliedDatabase {
     public static void finishCheckpoint(Path databaseFile) throws IOException {
         try (var engine = SqliteEngine.open(EngineConfig.of(databaseFile), ConnectionState.founding(false))) {
             if (engine.checkpoint() instanceof Checkpoint.Busy) {
-                throw new IOException("another process has " + databaseFile + " open: end it");
+                throw new IOException("another process has " + databaseFile + " open: stop that process");
             }
         }
     }

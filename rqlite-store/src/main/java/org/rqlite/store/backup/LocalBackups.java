@@ -101,8 +101,9 @@ public final class LocalBackups implements Backups {
         if (!indexes.isEmpty()) {
             LOG.log(
                     Level.WARNING,
-                    () -> "the backup has indexes that another SQLite reads wrongly, " + indexes
-                            + ": run REINDEX on it before you use it elsewhere; loaded into a node it is right");
+                    () -> "the backup has indexes that another build of SQLite would read incorrectly, " + indexes
+                            + ": run REINDEX on it before you use it elsewhere; loading it into a node"
+                            + " needs no REINDEX");
         }
         switch (backup.form()) {
             case WAL_FILE, ROLLBACK_FILE -> mainFile(backup, sink, main);
@@ -141,7 +142,7 @@ public final class LocalBackups implements Backups {
     private HeldSnapshot current(Duration timeout) {
         var wanted = node.applied().at().index();
         var end = System.nanoTime() + timeout.toNanos();
-        var why = "a read, another copy or a large write held it back for too long";
+        var why = "a read, another backup or a large write blocked it for too long";
         while (true) {
             var left = Duration.ofNanos(end - System.nanoTime());
             var over = !left.isPositive() || Thread.currentThread().isInterrupted();

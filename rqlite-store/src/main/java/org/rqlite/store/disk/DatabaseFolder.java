@@ -375,7 +375,9 @@ public final class DatabaseFolder {
                     ? Optional.of(new Recovered.At(clean.at(), clean.record()))
                     : Optional.<Recovered.At>empty();
             return new Recovered.Lost(
-                    "no usable database in %s (%s), and the log in %s no longer holds all writes since the first: \"rqlited recover -from FILE %s\" makes a new cluster of this node alone from a database file that you pick, be it your latest backup or, if it is sound, %s"
+                    ("no usable database in %s (%s), and the log in %s no longer holds all writes:"
+                                    + " \"rqlited recover -from FILE %s\" makes a new cluster of this node alone from a"
+                                    + " database file that you choose, either your latest backup or, if it is intact, %s")
                             .formatted(folder, why, log.folder(), folder.getParent(), databaseFile()),
                     last,
                     Optional.empty());

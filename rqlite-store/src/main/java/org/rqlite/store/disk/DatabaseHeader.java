@@ -60,7 +60,7 @@ public final class DatabaseHeader {
             var size = channel.size();
             var header = ByteBuffer.allocate(BYTES);
             if (PageSum.fill(channel::read, header, 0) < BYTES || size < FILE_BYTES_MIN) {
-                return Optional.of("a file of " + size + " bytes is too short, the least is " + FILE_BYTES_MIN);
+                return Optional.of("a file of " + size + " bytes is too short, the minimum is " + FILE_BYTES_MIN);
             }
             return fault(header, size);
         }
@@ -68,15 +68,15 @@ public final class DatabaseHeader {
 
     private static Optional<String> fault(ByteBuffer header, long size) {
         if (!header.slice(0, MAGIC.length).equals(ByteBuffer.wrap(MAGIC))) {
-            return Optional.of("it does not begin as a database of SQLite 3 does");
+            return Optional.of("it does not begin with a SQLite 3 header");
         }
         var stored = header.getShort(PAGE_SIZE_OFFSET) & 0xffff;
         var pageSize = stored == 1 ? 1 << 16 : stored;
         if (pageSize < 512 || Integer.bitCount(pageSize) != 1) {
-            return Optional.of("page size " + stored + " is none that SQLite uses");
+            return Optional.of("page size " + stored + " is not a valid SQLite page size");
         }
         if (!isVersion(header.get(VERSIONS_OFFSET)) || !isVersion(header.get(VERSIONS_OFFSET + 1))) {
-            return Optional.of("versions %d and %d of the file format, known are 1 and 2"
+            return Optional.of("its file format versions are %d and %d, but only 1 and 2 are supported"
                     .formatted(header.get(VERSIONS_OFFSET), header.get(VERSIONS_OFFSET + 1)));
         }
         if (header.get(FRACTIONS_OFFSET) != 64
@@ -85,17 +85,18 @@ public final class DatabaseHeader {
             return Optional.of("payload fractions other than 64, 32 and 32");
         }
         if (size % pageSize != 0) {
-            return Optional.of(
-                    "%d bytes are no whole number of pages of %d bytes: the file is cut off".formatted(size, pageSize));
+            return Optional.of("%d bytes is not a whole number of pages of %d bytes: the file is cut off"
+                    .formatted(size, pageSize));
         }
         if (header.getInt(ENCODING_OFFSET) > UTF_8) {
-            return Optional.of(
-                    "its texts are in UTF-16, which is not read here: make a new database of its SQL text, which is UTF-8");
+            return Optional.of("its text encoding is UTF-16, which is not supported: dump it as SQL text and"
+                    + " create a UTF-8 database from the dump");
         }
         var pages = header.getInt(PAGES_OFFSET) & 0xffff_ffffL;
         var isValid = header.getInt(CHANGES_OFFSET) == header.getInt(PAGES_VALID_FOR_OFFSET) && pages > 0;
         if (isValid && pages * pageSize != size) {
-            return Optional.of("%d pages of %d bytes are announced, but the file has %d bytes: it is cut off or goes on"
+            return Optional.of(("the header declares %d pages of %d bytes, but the file has %d bytes: it is cut off"
+                            + " or has extra data")
                     .formatted(pages, pageSize, size));
         }
         return Optional.empty();

@@ -36,12 +36,12 @@ final class DifferingDatabase {
         if (!Files.exists(mark) || !Files.exists(file)) return;
         ForcedFile.delete(evidence);
         if (FreeSpace.of(file) < Files.size(file)) {
-            LOG.log(Level.WARNING, "no room to keep the database that differs, it is deleted");
+            LOG.log(Level.WARNING, "not enough disk space to keep the database that differs, so it is deleted");
             ForcedFile.delete(file);
             return;
         }
         ForcedFile.rename(file, evidence);
-        LOG.log(Level.WARNING, () -> "the database that differs is kept for you to look into file=" + evidence);
+        LOG.log(Level.WARNING, () -> "the database that differs is kept for inspection file=" + evidence);
     }
 
     void settled() throws IOException {

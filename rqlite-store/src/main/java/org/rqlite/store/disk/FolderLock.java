@@ -67,7 +67,7 @@ public final class FolderLock implements AutoCloseable {
 
     private static DataFolderException held(Path dataFolder, Path holder) throws IOException {
         return new DataFolderException(
-                "the data folder %s is in use by process %s: stop that process, or use another data folder"
+                "the data directory %s is in use by process %s: stop that process, or use another data directory"
                         .formatted(dataFolder, holderIn(holder).split(" ", 2)[0]));
     }
 

@@ -209,7 +209,9 @@ public final class LogTail {
 
     private DataFolderException damaged(long at) {
         return new DataFolderException(
-                "log file %s is damaged at byte %d, and entries that were acknowledged may be hit: keep a copy of the data folder, then start with an empty one and load your latest backup"
+                ("log file %s is damaged at byte %d, and entries that were acknowledged may be affected:"
+                                + " keep a copy of the data directory, then start with an empty one and load your latest"
+                                + " backup")
                         .formatted(segment, at));
     }
 }

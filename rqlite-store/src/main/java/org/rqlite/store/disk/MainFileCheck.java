@@ -41,9 +41,9 @@ final class MainFileCheck implements Runnable {
             long found = PageSum.of(mainFile, () -> abandoned);
             // asked again after the last page was read: until then nobody has changed one
             if (!abandoned && found != sum) {
-                var message =
-                        "%s fails its checksum, expected=%016x actual=%016x: the next start gets it anew, from the log or from another member"
-                                .formatted(mainFile.file(), sum, found);
+                var message = ("%s fails its checksum, expected=%016x actual=%016x: the next start rebuilds it"
+                                + " from the log or fetches it from another member")
+                        .formatted(mainFile.file(), sum, found);
                 doubt();
                 halt.halt(Halt.Reason.CORRUPT, message, new IOException(message));
             }

@@ -48,7 +48,8 @@ public record NodeFile(String nodeId, UUID incarnation, long starts, Optional<UU
         var found = read(dataFolder);
         if (found.isPresent() && !found.get().nodeId.equals(nodeId)) {
             throw new DataFolderException(
-                    "-node-id %s is not the id of the data folder %s, which belongs to node %s: start with -node-id %s, or give the new node an empty data folder"
+                    ("-node-id %s is not the id of the data directory %s, which belongs to node %s:"
+                                    + " start with -node-id %s, or give the new node an empty data directory")
                             .formatted(nodeId, dataFolder, found.get().nodeId, found.get().nodeId));
         }
         return count(dataFolder, found, nodeId, random);
@@ -79,7 +80,8 @@ public record NodeFile(String nodeId, UUID incarnation, long starts, Optional<UU
             return Optional.of(parse(new String(Files.readAllBytes(file), StandardCharsets.UTF_8)));
         } catch (ParseException | IllegalArgumentException e) {
             throw new DataFolderException(
-                    "%s is damaged (%s): restore that file from a copy, or start with an empty data folder and load a backup"
+                    ("%s is damaged (%s): restore that file from a copy, or start with an empty data"
+                                    + " directory and load a backup")
                             .formatted(file, e.getMessage()),
                     e);
         }
@@ -95,7 +97,8 @@ public record NodeFile(String nodeId, UUID incarnation, long starts, Optional<UU
     public NodeFile enter(Path dataFolder, UUID cluster) throws IOException {
         if (clusterId.isPresent() && !clusterId.get().equals(cluster)) {
             throw new DataFolderException(
-                    "the data folder %s belongs to cluster %s and cannot enter cluster %s: give the node an empty data folder"
+                    ("the data directory %s belongs to cluster %s and cannot join cluster %s: give the"
+                                    + " node an empty data directory")
                             .formatted(dataFolder, clusterId.get(), cluster));
         }
         return new NodeFile(nodeId, incarnation, starts, Optional.of(cluster)).written(dataFolder);

@@ -35,8 +35,8 @@ final class OutsideReaders {
         told = true;
         LOG.log(
                 Level.WARNING,
-                "another program reads the database file and holds up snapshots, the log grows until it ends its"
-                        + " transaction: " + String.join(", ", found));
+                "another program is reading the database file and blocks snapshots, so the log grows"
+                        + " until that program ends its transaction: " + String.join(", ", found));
     }
 
     void checkpointDone() {

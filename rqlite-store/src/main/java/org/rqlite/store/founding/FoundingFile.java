@@ -49,7 +49,7 @@ public final class FoundingFile {
             return parse(Files.readAllBytes(file));
         } catch (IllegalArgumentException e) {
             throw new DataFolderException(
-                    "%s is damaged (%s): restore that file from a copy, or give the node an empty data folder"
+                    "%s is damaged (%s): restore that file from a copy, or give the node an empty data directory"
                             .formatted(file, e.getMessage()),
                     e);
         }

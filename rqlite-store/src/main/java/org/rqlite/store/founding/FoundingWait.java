@@ -27,16 +27,16 @@ public record FoundingWait(
                 .toList();
         var asked = switch (state) {
             case PREPARED -> "promised to found cluster";
-            case ACTIVATED -> "founds cluster";
+            case ACTIVATED -> "is founding cluster";
             case REFUSED -> "withdrew from founding cluster";
-            case DECLINED, DROPPED -> "has done with founding cluster";
+            case DECLINED, DROPPED -> "no longer takes part in founding cluster";
         };
         var line = "this node %s %s".formatted(asked, plan.id());
         if (needsPerson) {
             var cure = state == EntryState.ACTIVATED
-                    ? "if it holds nothing that is missed, run rqlited doctor -forget-founding " + plan.id()
-                    : "this node holds no data, so empty its data folder";
-            return "%s, but these members came back with another disk: %s: %s"
+                    ? "if it holds no data that you need, run rqlited doctor -forget-founding " + plan.id()
+                    : "this node holds no data, so empty its data directory";
+            return "%s, but these members came back with a different data directory: %s: %s"
                     .formatted(line, String.join(", ", unknown), cure);
         }
         return names.isEmpty() ? line : "%s and waits for %s".formatted(line, String.join(", ", names));

@@ -68,7 +68,7 @@ public final class LocalLoads {
     /// Takes a file to the disk, checks it, has it used.
     public Served with(DatabaseSource database, Use use) {
         return with(database, use, _ -> {
-            throw new InvalidDatabaseException("it does not begin as a database of SQLite 3 does");
+            throw new InvalidDatabaseException("it does not begin with a SQLite 3 header");
         });
     }
 
@@ -161,7 +161,7 @@ public final class LocalLoads {
 
     private static RequestTooLargeException noRoom(long bytes) {
         return new RequestTooLargeException(
-                "no room on the disk for a database of %d bytes, which takes %d times that while it is loaded"
+                "not enough disk space for a database of %d bytes, which needs %d times its size while it is loaded"
                         .formatted(bytes, COPIES));
     }
 

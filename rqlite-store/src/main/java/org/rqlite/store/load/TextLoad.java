@@ -50,7 +50,7 @@ final class TextLoad {
                 unchecked |= part.get().unchecked();
             }
         } catch (CharacterCodingException _) {
-            throw new InvalidDatabaseException("it does not begin as a database, and is no text in UTF-8");
+            throw new InvalidDatabaseException("it is neither a SQLite database nor UTF-8 text");
         }
         var served = Served.LOCALLY;
         try (var parts = DumpParts.open(file)) {
@@ -75,7 +75,7 @@ final class TextLoad {
             if (outcome.fault.isEmpty()) return served;
         } catch (DatabaseException e) {
             if (part.line() == 1 && e instanceof RefusedException refusal && refusal.isUnauthorized()) throw e;
-            var fate = e.mayHaveCommitted() ? ". The part that begins there may have been loaded" : "";
+            var fate = e.mayHaveCommitted() ? "; the part that begins at that line may also have been loaded" : "";
             throw new InvalidDatabaseException(refusal(part, String.valueOf(e.getMessage())) + fate);
         }
         throw new InvalidDatabaseException(refusal(part, outcome.fault));
@@ -83,7 +83,7 @@ final class TextLoad {
 
     private static String refusal(DumpPart part, String fault) {
         return "the part of the text from line " + part.line() + " on failed: " + fault
-                + ". What stands before it is loaded";
+                + "; everything before that line was loaded";
     }
 
     /// Keeps the first error.

@@ -37,7 +37,7 @@ final class AddressFile {
             ForcedFile.write(file, (String.join("\n", addresses) + "\n").getBytes(StandardCharsets.UTF_8));
             written = List.copyOf(addresses);
         } catch (IOException e) {
-            LOG.log(Level.WARNING, "cannot write down where other nodes are", e);
+            LOG.log(Level.WARNING, "cannot save the addresses of the other nodes", e);
         }
     }
 
@@ -50,7 +50,7 @@ final class AddressFile {
         } catch (NoSuchFileException _) {
             return List.of();
         } catch (IOException e) {
-            LOG.log(Level.WARNING, "cannot read where other nodes were", e);
+            LOG.log(Level.WARNING, "cannot read the saved addresses of the other nodes", e);
             return List.of();
         }
     }

@@ -108,7 +108,7 @@ final class Admission {
             }
             changes.remove(old.id(), CHANGE); // S1
             counters.removed();
-            LOG.log(Level.INFO, () -> "removed node " + old.id() + " prior to rejoin with an empty data folder");
+            LOG.log(Level.INFO, () -> "removed node " + old.id() + " prior to rejoin with an empty data directory");
             known = Optional.empty();
         }
         removeFormerOf(member);
@@ -155,8 +155,9 @@ final class Admission {
 
     private Optional<String> misfit(Greeting from, ReplicatedRecord record) {
         if (from.featureLevel() < record.featureLevel()) {
-            return Optional.of("the cluster is at feature level %d, node %s knows %d: update it"
-                    .formatted(record.featureLevel(), from.member().id(), from.featureLevel()));
+            return Optional.of(
+                    "the cluster is at feature level %d, but node %s supports only level %d: upgrade that node"
+                            .formatted(record.featureLevel(), from.member().id(), from.featureLevel()));
         }
         return callers.misfit(from, record.foreignKeysAtFounding());
     }

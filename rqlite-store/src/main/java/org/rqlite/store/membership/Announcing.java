@@ -91,7 +91,7 @@ final class Announcing {
         }
         var noted = founding.note(node);
         if (noted.filter(Noted.REPLACED::equals).isPresent()) {
-            LOG.log(Level.WARNING, () -> "node " + node.id() + " came back with an empty data folder");
+            LOG.log(Level.WARNING, () -> "node " + node.id() + " came back with an empty data directory");
         }
         // it may be the last that was missing: no need to wait for this node's next turn
         if (noted.filter(Noted.COUNTED::equals).isPresent()) founding.tick();
@@ -135,7 +135,7 @@ final class Announcing {
                         String.join(" ", known),
                         String.join(" ", missing));
         return ownAlone && self.expect() > 1
-                ? line + ", only this node's own address was given: name the others, too"
+                ? line + ", only this node's own address was given: list the other nodes too"
                 : line;
     }
 

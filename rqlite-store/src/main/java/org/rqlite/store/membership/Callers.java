@@ -33,9 +33,9 @@ final class Callers {
         var member = from.member();
         if (member.id().equals(self.id())
                 && !member.incarnation().equals(self.member().incarnation())) {
-            return Optional.of(
-                    "node id %s is also the id of the node at %s: give each node an own -node-id, and the new one an empty data folder"
-                            .formatted(self.id(), self.member().raftAddress()));
+            return Optional.of(("node id %s is also the id of the node at %s: give each node its own -node-id, and"
+                            + " the new one an empty data directory")
+                    .formatted(self.id(), self.member().raftAddress()));
         }
         if (from.foreignKeys() != foreignKeys) {
             return Optional.of("the cluster has -fk=%s, node %s is started with -fk=%s: start it with -fk=%s"
@@ -108,7 +108,8 @@ final class Callers {
     }
 
     static String taken(String id, String address) {
-        return "node id %s belongs to a node that is alive at %s: give each node an own -node-id, and the new one an empty data folder"
+        return ("node id %s belongs to a node that is alive at %s: give each node its own -node-id, and"
+                        + " the new one an empty data directory")
                 .formatted(id, address);
     }
 

@@ -95,7 +95,8 @@ final class Joining {
         var mine = self.cluster();
         if (mine.isPresent() && !mine.get().equals(cluster)) {
             return new JoinOutcome.Refused(
-                    "already member of another cluster: this node belongs to %s, the node at %s to %s; to move this node, give it an empty data folder"
+                    ("already member of another cluster: this node belongs to %s, the node at %s to %s;"
+                                    + " to move this node, give it an empty data directory")
                             .formatted(mine.get(), leader, cluster));
         }
         if (from.member().id().equals(self.id()) && isSelf(from.member())) return joined(cluster, deadline);
@@ -125,7 +126,7 @@ final class Joining {
 
     private JoinOutcome joined(UUID cluster, long deadline) {
         if (!Polling.until(isMember, Duration.ofNanos(Math.max(1, deadline - System.nanoTime())))) {
-            return new JoinOutcome.Unreachable("the leader has added this node but was not heard of in time");
+            return new JoinOutcome.Unreachable("the leader has added this node but did not contact it in time");
         }
         var voter = self.member().voter();
         LOG.log(Level.DEBUG, () -> "joined cluster=" + cluster + " voter=" + voter);

@@ -49,7 +49,7 @@ final class MemberWatch {
     }
 
     private static String text(Members members) {
-        return "voters=[%s] non-voters=[%s]"
+        return "voters=[%s] read_replicas=[%s]"
                 .formatted(String.join(" ", members.voters()), String.join(" ", members.learners()));
     }
 }

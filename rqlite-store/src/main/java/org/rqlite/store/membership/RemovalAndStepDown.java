@@ -125,7 +125,9 @@ final class RemovalAndStepDown {
         try {
             var member = changes.recorded(id).map(book::current);
             if (member.isEmpty() && !raft.members().contains(id)) {
-                LOG.log(Level.INFO, () -> "asked to remove node " + id + ", which is no member: nothing was changed");
+                LOG.log(
+                        Level.INFO,
+                        () -> "asked to remove node " + id + ", which is not a member: nothing was changed");
                 return new Answer.Done();
             }
             changes.remove(id, timeout);

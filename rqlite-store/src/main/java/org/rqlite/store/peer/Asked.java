@@ -49,6 +49,7 @@ final class Asked extends ClientCall.Listener<byte[]> {
     }
 
     private PeerException notANode(@Nullable String why) {
-        return new PeerException(PeerException.Kind.NOT_A_NODE, address + " answers, but not as a node does: " + why);
+        return new PeerException(
+                PeerException.Kind.NOT_A_NODE, address + " answers, but not with the node-to-node protocol: " + why);
     }
 }

@@ -118,7 +118,7 @@ record AuthorizedHandler(PeerHandler node, Authorizer authorizer, Caller caller,
         } catch (OverloadedException e) {
             return Optional.of(new Answer.Refused(String.valueOf(e.getMessage())));
         }
-        var cure = ": give -join-as a user with the permission join, and the password that node "
+        var cure = ": set -join-as to a user with the join permission, and give the password that node "
                 + greeting().member().id() + " knows";
         return Optional.of(
                 new Answer.Refused(RefusedException.UNAUTHORIZED + (needed.contains(Permission.JOIN) ? cure : "")));

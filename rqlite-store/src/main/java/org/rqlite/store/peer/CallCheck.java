@@ -43,7 +43,9 @@ sealed interface CallCheck {
         if (from.cluster().equals(self.cluster())) return Optional.empty();
         return Optional.of(new Refusal(
                 PeerException.Kind.OTHER_CLUSTER,
-                "node %s belongs to cluster %s, node %s to cluster %s: one of them was given the address of the other by mistake, or one was founded anew: empty its data folder if it shall join"
+                ("node %s belongs to cluster %s, node %s to cluster %s: one of them was given the"
+                                + " address of the other by mistake, or one of them founded a new cluster: empty its data"
+                                + " directory if it should join the other")
                         .formatted(
                                 self.member().id(),
                                 self.cluster().get(),
@@ -54,7 +56,8 @@ sealed interface CallCheck {
     private static CallCheck otherProtocol(byte[] greeting, Greeting self) {
         return new Refused(new Refusal(
                 PeerException.Kind.OTHER_PROTOCOL,
-                "node %s speaks version %d of the node-to-node protocol, the caller version %d: run releases that go together"
+                ("node %s speaks version %d of the node-to-node protocol, the caller version %d: run"
+                                + " compatible releases")
                         .formatted(self.member().id(), Greeting.PROTOCOL, GreetingCodec.protocol(greeting))));
     }
 

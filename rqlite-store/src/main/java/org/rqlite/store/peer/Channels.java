@@ -43,7 +43,7 @@ final class Channels implements AutoCloseable {
     ManagedChannel to(String address) throws PeerException {
         var dialed = HostPort.parse(route.apply(address))
                 .orElseThrow(() -> new PeerException(
-                        PeerException.Kind.UNREACHABLE, "\"" + address + "\" is no address of the form host:port"));
+                        PeerException.Kind.UNREACHABLE, "\"" + address + "\" is not an address of the form host:port"));
         lock.lock();
         try {
             if (closed) throw new PeerException(PeerException.Kind.UNREACHABLE, address + ": this node is stopping");

@@ -16,7 +16,7 @@ final class Failure {
     private static final String HTTP = "485454502f";
     private static final String TLS_ALERT = "1503";
     private static final String SAME_TLS =
-            ": give all nodes -node-cert and -node-key or none, or switch by -node-tls-mode";
+            ": set -node-cert and -node-key on all nodes or on none, or switch gradually with -node-tls-mode";
     private static final Pattern FIRST_BYTES = Pattern.compile("First received frame was not SETTINGS.*: ([0-9a-f]+)");
     private static final Pattern HTTP_ANSWER =
             Pattern.compile("HTTP status code|invalid content-type", Pattern.CASE_INSENSITIVE);
@@ -39,7 +39,8 @@ final class Failure {
                         ? unknown(address, "no answer in time")
                         : new PeerException(PeerException.Kind.TIMEOUT, address + ": cannot be reached in time");
             case UNIMPLEMENTED, PERMISSION_DENIED, UNAUTHENTICATED ->
-                new PeerException(PeerException.Kind.NOT_A_NODE, address + " answers, but not as a node does");
+                new PeerException(
+                        PeerException.Kind.NOT_A_NODE, address + " answers, but not with the node-to-node protocol");
             default ->
                 sent
                         ? unknown(address, "the connection broke: " + why(status))
@@ -56,7 +57,7 @@ final class Failure {
         @Nullable Throwable cause = status.getCause();
         for (var depth = 0; cause != null && depth < 8; depth++, cause = cause.getCause()) {
             if (cause instanceof NotSslRecordException)
-                return Optional.of("speaks no TLS, and this node dials with it" + SAME_TLS);
+                return Optional.of("does not use TLS, but this node connects with TLS" + SAME_TLS);
             if (cause instanceof SSLHandshakeException && !(cause instanceof SslHandshakeTimeoutException)) {
                 var why = String.valueOf(cause.getMessage());
                 return Optional.of(
@@ -74,14 +75,14 @@ final class Failure {
         var first = FIRST_BYTES.matcher(texts);
         if (first.find()) {
             if (first.group(1).startsWith(TLS_ALERT))
-                return Optional.of("wants TLS, and this node dials without" + SAME_TLS);
+                return Optional.of("requires TLS, but this node connects without TLS" + SAME_TLS);
             return Optional.of(
                     first.group(1).startsWith(HTTP)
-                            ? "answers HTTP where the node-to-node port was meant"
-                            : "answers, but not as a node does");
+                            ? "is an HTTP port, not a node-to-node port"
+                            : "answers, but not with the node-to-node protocol");
         }
         return HTTP_ANSWER.matcher(texts).find()
-                ? Optional.of("answers HTTP where the node-to-node port was meant")
+                ? Optional.of("is an HTTP port, not a node-to-node port")
                 : Optional.empty();
     }
 

@@ -217,7 +217,7 @@ public final class PeerClient implements AutoCloseable {
             var assembly = new ResultAssembly(results);
             while (true) {
                 var piece = incoming.next(longest);
-                if (piece.isEmpty()) throw incoming.stopped("the answer ended before its end");
+                if (piece.isEmpty()) throw incoming.stopped("the answer was cut off");
                 try {
                     var served = assembly.add(piece.get());
                     if (served.isPresent()) return served.get();
@@ -244,7 +244,7 @@ public final class PeerClient implements AutoCloseable {
             while (true) {
                 // a node that dies is noticed before: its connection is asked whether it lives
                 var message = incoming.next(longest);
-                if (message.isEmpty()) throw incoming.stopped("the backup ended before its end");
+                if (message.isEmpty()) throw incoming.stopped("the backup was cut off");
                 if (assembly.add(message.get())) break;
             }
             incoming.done();
@@ -266,7 +266,7 @@ public final class PeerClient implements AutoCloseable {
         try (var incoming = Incoming.start(address, channels.to(address), Wire.LOAD, headers(), longest, limits)) {
             send(file, incoming);
             var answer = incoming.next(longest);
-            if (answer.isEmpty()) throw incoming.stopped("the answer ended before its end");
+            if (answer.isEmpty()) throw incoming.stopped("the answer was cut off");
             incoming.done();
             return LoadCodec.decode(answer.get());
         } catch (EntryFormatException e) {

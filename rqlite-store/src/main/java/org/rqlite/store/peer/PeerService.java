@@ -117,7 +117,7 @@ public final class PeerService implements AutoCloseable {
             var wanted = SnapshotMessage.resume(message);
             if (!allowance.beginPull()) {
                 return Optional.of(Refusal.because(
-                        "this node hands its database out to %d others already".formatted(limits.pullsMax())));
+                        "this node is already sending its database to %d other nodes".formatted(limits.pullsMax())));
             }
             try (var snapshot = handler.snapshot(from)) {
                 new SnapshotPieces(snapshot, limits.pieceBytes(), out::send).sendFrom(wanted);

@@ -65,7 +65,8 @@ final class Puller implements AutoCloseable {
                 if (isFinal(e, before) || fruitless == FRUITLESS_MAX || calls == CALLS_MAX) throw e;
                 LOG.log(
                         Level.INFO,
-                        () -> "a snapshot stopped arriving, asks again bytes=" + size + " why=" + e.getMessage());
+                        () -> "a snapshot transfer was interrupted, requesting it again bytes=" + size + " why="
+                                + e.getMessage());
             }
             LockSupport.parkNanos(PAUSE.toNanos());
             if (Thread.currentThread().isInterrupted())
@@ -103,7 +104,8 @@ final class Puller implements AutoCloseable {
         try {
             return SnapshotMessage.decode(bytes);
         } catch (EntryFormatException e) {
-            throw new PeerException(Kind.NOT_A_NODE, address + " answers, but not as a node does: " + e.getMessage());
+            throw new PeerException(
+                    Kind.NOT_A_NODE, address + " answers, but not with the node-to-node protocol: " + e.getMessage());
         }
     }
 

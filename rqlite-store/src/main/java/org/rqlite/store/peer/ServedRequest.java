@@ -113,7 +113,7 @@ final class ServedRequest implements Forwarded {
     void fetchedBy(PeerCall call) {
         if (!fetching.complete(call)) throw new SinkClosedException("no such results");
         try {
-            if (!fetched.get()) throw new SinkClosedException("the results ended before their end");
+            if (!fetched.get()) throw new SinkClosedException("the results were cut off");
         } catch (ExecutionException e) {
             throw new IllegalStateException("never fails", e);
         } catch (InterruptedException _) {

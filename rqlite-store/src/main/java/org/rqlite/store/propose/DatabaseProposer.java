@@ -58,7 +58,9 @@ public final class DatabaseProposer {
             var bytes = Files.size(file);
             var sent = sendPieces(upload, in, Math.toIntExact(Math.ceilDiv(bytes, PIECE_BYTES)));
             // so a node that finds another sum has a disk that fails, and no verdict on the file
-            if (sent != sum) throw new OverloadedException(GIVEN_UP + "this node's disk gave back other bytes");
+            if (sent != sum)
+                throw new OverloadedException(
+                        GIVEN_UP + "the file read back from this node's disk has a different checksum");
             lastCheck.run();
             return sendEnd(new Entry.Load(upload, bytes, sum));
         } finally {

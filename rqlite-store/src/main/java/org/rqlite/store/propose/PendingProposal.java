@@ -30,7 +30,7 @@ public final class PendingProposal {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             if (proposer.withdraw(proposal))
-                throw new OverloadedException("interrupted waiting for a place in the log");
+                throw new OverloadedException("interrupted while waiting to append to the log");
             throw new CommitUnknownException("interrupted while committing log");
         }
     }

@@ -267,7 +267,7 @@ public final class Proposer implements BatchResults {
             lock.unlock();
         }
         unsent.forEach(proposal -> proposal.outcome()
-                .completeExceptionally(new OverloadedException("timed out waiting for a place in the log")));
+                .completeExceptionally(new OverloadedException("timed out waiting to append to the log")));
         sent.forEach(proposal ->
                 proposal.outcome().completeExceptionally(new CommitUnknownException("timed out committing log")));
     }
@@ -438,8 +438,8 @@ public final class Proposer implements BatchResults {
             // of an upload the last piece is missing, so nothing of it is executed
             fail(Optional.of(batch), new NotLeaderException(), new NotLeaderException());
         } catch (IOException e) {
-            LOG.log(Level.DEBUG, "the log takes no entry", e);
-            fail(Optional.of(batch), new CommitUnknownException("the log takes no entry"), new NotLeaderException());
+            LOG.log(Level.DEBUG, "cannot append to the log", e);
+            fail(Optional.of(batch), new CommitUnknownException("cannot append to the log"), new NotLeaderException());
         }
     }
 

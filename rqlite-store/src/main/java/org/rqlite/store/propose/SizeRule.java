@@ -27,6 +27,7 @@ final class SizeRule {
         }
         if (!loading || !isLarge(requestBytes)) return Optional.empty();
         return Optional.of(new OverloadedException(
-                "a database is being loaded: a request of more than 8 MB has to wait until it is, try again later"));
+                "a database is being loaded: a request of more than 8 MB has to wait until the load has"
+                        + " finished, try again later"));
     }
 }

@@ -81,7 +81,7 @@ final class GroupWatch implements Runnable {
         } else if (catchUp.isStuck(STUCK)) {
             takeUnasked();
         } else if (state == LifeCycle.State.STARTING && isNewLearner(group)) {
-            LOG.log(Level.INFO, "opens the log again as a learner");
+            LOG.log(Level.INFO, "reopening the log as a read replica");
             server.reopen(() -> {});
         } else {
             lookForLeader(group);
@@ -101,7 +101,7 @@ final class GroupWatch implements Runnable {
         }
         var now = System.nanoTime();
         if (!dismissed) {
-            LOG.log(Level.WARNING, "this node is no member of the cluster any more");
+            LOG.log(Level.WARNING, "this node is no longer a member of the cluster");
             dismissed = true;
             reopenNanos = now + reopenPace.toNanos();
         }
@@ -113,7 +113,7 @@ final class GroupWatch implements Runnable {
 
     /// A snapshot was received for a leader that is none any more, and the new one does not call for it.
     private void takeUnasked() throws IOException {
-        LOG.log(Level.INFO, "takes a snapshot in that no leader asks for any more");
+        LOG.log(Level.INFO, "installing a snapshot that was received from a former leader");
         apply.pause();
         server.reopen(apply::replace);
         catchUp.installed();

@@ -41,7 +41,8 @@ final class OpeningGate {
     /// @throws IOException if the opening fails, or Ratis has not taken the messages before it within 30 s
     <T> T shut(Opening<T> opening) throws IOException {
         if (!lock(lock.writeLock(), OPENING_WAITS)) {
-            throw new IOException("the consensus layer does not take what other nodes say, for " + OPENING_WAITS);
+            throw new IOException(
+                    "the consensus layer has not processed the messages of other nodes for " + OPENING_WAITS);
         }
         try {
             return opening.open();

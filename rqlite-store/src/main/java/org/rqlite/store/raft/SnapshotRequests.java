@@ -92,7 +92,10 @@ final class SnapshotRequests {
             if (error == null) return;
             // Ratis ends whichever request is under way when the time of an earlier one is up
             var late = error.getCause() instanceof TimeoutIOException;
-            LOG.log(late ? Level.DEBUG : Level.WARNING, "no snapshot was taken, the next look tries again", error);
+            LOG.log(
+                    late ? Level.DEBUG : Level.WARNING,
+                    "failed to take a snapshot, will retry at the next check",
+                    error);
         });
     }
 }

@@ -32,8 +32,8 @@ public record StoppedNode(Path dataFolder) implements Refounding.Origin {
             case Recovered.Fresh _ -> Applied.NONE;
             case Recovered.At snapshot -> Applied.of(snapshot);
             case Recovered.Lost _ ->
-                throw new StoreException(
-                        "the database in " + dataFolder + " is lost or damaged: name a file to go on with, by -from");
+                throw new StoreException("the database in " + dataFolder
+                        + " is lost or damaged: use -from to name a database file to recover from");
         };
         WholeCopy.apply(copy, folder, start, raft, cluster).close();
         folder.close();

@@ -84,16 +84,17 @@ public final class RoomRules {
 
     private void requireGrowth() {
         watch.low().ifPresent(room -> {
-            throw new OverloadedException(
-                    ("the disk of node %s is nearly full, %d bytes are free and %d are kept in reserve: the database may"
-                                    + " not grow until there is room; deleting and VACUUM are possible")
-                            .formatted(room.node(), room.freeBytes(), room.reserveBytes()));
+            throw new OverloadedException(("the disk of node %s is nearly full, %d bytes are free and %d are kept in"
+                            + " reserve: the database cannot grow until space is freed; deleting data and"
+                            + " VACUUM are still allowed")
+                    .formatted(room.node(), room.freeBytes(), room.reserveBytes()));
         });
     }
 
     private static RequestTooLargeException tooLarge(String what, long needed, DiskRoom room) {
-        return new RequestTooLargeException("%s may take %d bytes of each node's disk for a while, node %s has %d"
-                .formatted(what, needed, room.node(), room.freeBytes()));
+        return new RequestTooLargeException(
+                "%s may temporarily need %d bytes of disk space on each node, but node %s has %d"
+                        .formatted(what, needed, room.node(), room.freeBytes()));
     }
 
     private Optional<DiskRoom> least() {

@@ -141,10 +141,10 @@ public final class RoomWatch {
             var room = low.get();
             LOG.log(
                     Level.WARNING,
-                    "a disk is nearly full, the database may not grow node=%s free=%d reserve=%d"
+                    "a disk is nearly full, the database cannot grow node=%s free=%d reserve=%d"
                             .formatted(room.node(), room.freeBytes(), room.reserveBytes()));
         } else if (before.isPresent() && low.isEmpty()) {
-            LOG.log(Level.INFO, "the disks have room again, the database may grow");
+            LOG.log(Level.INFO, "the disks have enough free space again, the database can grow");
         }
     }
 

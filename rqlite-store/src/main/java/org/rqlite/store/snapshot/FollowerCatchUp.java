@@ -116,7 +116,9 @@ public final class FollowerCatchUp {
         var now = fetching.get();
         if (now == null || now.leaderId().equals(leaderId)) return;
         if (now.answer().completeExceptionally(new IOException("leader changed"))) {
-            LOG.log(Level.INFO, () -> "gives a snapshot up, the leader changed from=" + now.leaderId());
+            LOG.log(
+                    Level.INFO,
+                    () -> "abandoning a snapshot transfer because the leader changed from=" + now.leaderId());
             now.thread().interrupt();
         }
     }
@@ -163,7 +165,7 @@ public final class FollowerCatchUp {
             tell(fetch(leaderId, firstIndex), answer);
         } catch (IOException | RuntimeException e) {
             if (!answer.isDone())
-                LOG.log(Level.WARNING, "no snapshot was fetched, the leader will call again leader=" + leaderId, e);
+                LOG.log(Level.WARNING, "failed to fetch a snapshot, the leader will retry leader=" + leaderId, e);
             fail(answer, e);
         } finally {
             fetching.set(null);

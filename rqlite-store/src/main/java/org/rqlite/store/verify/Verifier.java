@@ -174,7 +174,8 @@ public final class Verifier implements Verification {
     private Optional<Report> here(boolean anew) {
         var level = raft.applied().record().map(record -> record.featureLevel()).orElse(0);
         if (level < LEVEL)
-            throw new OverloadedException("a member runs an earlier release that cannot compare: upgrade all");
+            throw new OverloadedException(
+                    "a member runs an earlier release that cannot compare databases: upgrade all nodes");
         if (anew) begin();
         return last.get();
     }
@@ -248,7 +249,9 @@ public final class Verifier implements Verification {
                 var question = new Question.Differs(index, right.hash(), source);
                 var _ = parts.client().ask(members.getOrDefault(node, ""), question, QUESTION_MAX);
             } catch (PeerException e) {
-                LOG.log(Level.WARNING, "a node that differs was not told node=" + node + ": " + e.getMessage());
+                LOG.log(
+                        Level.WARNING,
+                        "failed to notify a node that its database differs node=" + node + ": " + e.getMessage());
             }
         }
     }
@@ -257,7 +260,9 @@ public final class Verifier implements Verification {
         try {
             parts.membership().stepDown(Optional.empty(), HAND_OVER_MAX);
         } catch (DatabaseException e) {
-            LOG.log(Level.WARNING, "nobody took over from a leader whose database differs: " + e.getMessage());
+            LOG.log(
+                    Level.WARNING,
+                    "this leader's database differs, and the transfer of leadership failed: " + e.getMessage());
         }
     }
 

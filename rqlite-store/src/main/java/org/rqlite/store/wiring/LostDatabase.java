@@ -59,9 +59,9 @@ final class LostDatabase {
         if (addresses.isEmpty() || first.isEmpty()) throw new StoreException(lost.message());
         LOG.log(
                 Level.WARNING,
-                () -> "the database of this node is lost and fetched from another member addresses="
+                () -> "the database of this node is lost and will be fetched from another member addresses="
                         + String.join(",", addresses) + ": " + lost.message());
-        around.opening().accept(lost.message() + ": fetching the one of another member");
+        around.opening().accept(lost.message() + ": fetching a copy from another member");
         var failures = new TreeMap<String, String>();
         try (var client = PeerClient.open(self::greeting, PeerLimits.DEFAULT, around.route(), around.security())) {
             var pull = new SnapshotPull(client, _ -> Optional.empty(), self::cluster, folder);
@@ -76,7 +76,7 @@ final class LostDatabase {
                 if (Thread.interrupted()) throw new StoreException("stopped while fetching a lost database");
             } while (System.nanoTime() - end < 0);
         }
-        throw new StoreException("%s; no other member gave its database within %d s: %s"
+        throw new StoreException("%s; no other member sent its database within %d s: %s"
                 .formatted(lost.message(), PATIENCE.toSeconds(), failures));
     }
 
@@ -127,7 +127,7 @@ final class LostDatabase {
         try {
             return Applied.of(lost.last().get());
         } catch (EntryFormatException e) {
-            LOG.log(Level.WARNING, "the marker of a lost database names nobody", e);
+            LOG.log(Level.WARNING, "cannot read the list of members from the marker of the lost database", e);
             return new Applied(lost.last().get().termIndex(), Optional.empty(), Instant.EPOCH);
         }
     }

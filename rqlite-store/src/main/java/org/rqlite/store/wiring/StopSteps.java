@@ -24,7 +24,8 @@ record StopSteps(Cluster cluster, Supplier<Stage> stage, StoreConfig.Ending endi
         // on a thread of its own: without a majority nobody answers, and a stopping node must not wait for that
         var handOver = Thread.ofVirtual().name("hand-over").start(this::handOver);
         try {
-            if (!handOver.join(HAND_OVER_MAX)) LOG.log(Level.INFO, "nobody took over in time, stopping all the same");
+            if (!handOver.join(HAND_OVER_MAX))
+                LOG.log(Level.INFO, "no other node became leader in time, stopping anyway");
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }

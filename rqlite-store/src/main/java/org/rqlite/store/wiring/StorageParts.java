@@ -132,17 +132,19 @@ record StorageParts(FolderLock lock, Self self, DatabaseFolder folder, Applied r
                         && new ConfigurationFile(log.folder()).isOfALogWithEntries()
                         && !new NewcomerMark(log).isSet()) {
                     throw new StoreException("there is no database in " + config.dataFolder() + " and no entry in "
-                            + log.folder() + ", but there were: put the folder db back, or start with an empty data"
-                            + " folder, to be taken in as a new member or to load your latest backup");
+                            + log.folder() + ", but this node had data before: put the db directory back, or"
+                            + " start with an empty data directory and then join as a new member"
+                            + " or load your latest backup");
                 }
                 yield Applied.NONE;
             }
             case Recovered.At snapshot -> {
                 if (!Files.exists(log.folder())) {
-                    throw new StoreException("the log is missing: no folder " + log.folder()
+                    throw new StoreException("the log is missing: there is no directory " + log.folder()
                             + ", but the database holds entries up to "
                             + snapshot.termIndex().index()
-                            + ": put the folder back, or start with an empty data folder and load your latest backup");
+                            + ": put the directory back, or start with an empty data directory and load"
+                            + " your latest backup");
                 }
                 yield Applied.of(snapshot);
             }
@@ -158,8 +160,10 @@ record StorageParts(FolderLock lock, Self self, DatabaseFolder folder, Applied r
                 var name = group.getFileName().toString();
                 if (name.length() == 36 && Files.isDirectory(group) && !isOf(cluster, name)) {
                     var mine = cluster.map(id -> "in " + id).orElse("in none");
-                    throw new StoreException("%s belongs to another cluster than this node, which is %s: move it away"
-                            .formatted(group, mine));
+                    throw new StoreException(
+                            ("%s belongs to a different cluster than this node, which is %s: move it out"
+                                            + " of the data directory")
+                                    .formatted(group, mine));
                 }
             }
         }

@@ -103,7 +103,7 @@ public final class Store implements DiagnosticSource, AutoCloseable {
             throw new StoreException(String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
             var why = e instanceof AccessDeniedException ? "no access to " + e.getMessage() : e.getMessage();
-            throw new StoreException("cannot open the data folder " + config.dataFolder() + ": " + why, e);
+            throw new StoreException("cannot open the data directory " + config.dataFolder() + ": " + why, e);
         }
     }
 
@@ -192,7 +192,7 @@ public final class Store implements DiagnosticSource, AutoCloseable {
         try {
             parts.close();
         } catch (IOException e) {
-            LOG.log(Level.WARNING, "the data folder was not closed cleanly", e);
+            LOG.log(Level.WARNING, "the data directory was not closed cleanly", e);
         }
     }
 

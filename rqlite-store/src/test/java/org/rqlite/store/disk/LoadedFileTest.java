@@ -141,7 +141,7 @@ class LoadedFileTest {
             }
             var text = Files.writeString(temp.resolve("text"), "x".repeat(600));
             assertThat(adopt(node, text, new Entry.Load(UPLOAD, 600, PageSum.of(text))))
-                    .isEqualTo("it does not begin as a database of SQLite 3 does");
+                    .isEqualTo("it does not begin with a SQLite 3 header");
             assertThatThrownBy(() -> node.folder().replaceByLoaded())
                     .isInstanceOf(IOException.class)
                     .hasMessage("the loaded database is not there");

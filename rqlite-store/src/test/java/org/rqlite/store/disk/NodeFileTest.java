@@ -65,7 +65,8 @@ class NodeFileTest {
         assertThatThrownBy(() -> NodeFile.startAs(folder, "n2", random))
                 .isInstanceOf(DataFolderException.class)
                 .hasMessage(
-                        "-node-id n2 is not the id of the data folder %s, which belongs to node n1: start with -node-id n1, or give the new node an empty data folder",
+                        "-node-id n2 is not the id of the data directory %s, which belongs to node n1:"
+                                + " start with -node-id n1, or give the new node an empty data directory",
                         folder);
         assertThat(NodeFile.read(folder)).map(NodeFile::starts).contains(1L);
     }
@@ -79,7 +80,7 @@ class NodeFileTest {
         var other = new UUID(1, 2);
         assertThatThrownBy(() -> file.enter(folder, other))
                 .isInstanceOf(DataFolderException.class)
-                .hasMessageContainingAll(CLUSTER.toString(), other.toString(), "empty data folder");
+                .hasMessageContainingAll(CLUSTER.toString(), other.toString(), "empty data directory");
         assertThat(NodeFile.start(folder, "n1", random).clusterId()).contains(CLUSTER);
     }
 

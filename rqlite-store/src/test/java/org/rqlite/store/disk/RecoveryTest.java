@@ -67,7 +67,7 @@ class RecoveryTest {
         assertThat(lost())
                 .contains(
                         "there is no marker CLEAN",
-                        "be it your latest backup",
+                        "either your latest backup",
                         data.resolve("db").toString());
 
         assertThat(data.resolve("db/db.sqlite")).hasBinaryContent(main);

@@ -205,8 +205,8 @@ class FoundingTest {
                 .containsExactly(new FoundingWait(PLAN, REFUSED, List.of(C), List.of("n2"), true));
         assertThat(founding.waiting().getFirst().line())
                 .isEqualTo("this node withdrew from founding cluster " + PLAN.id()
-                        + ", but these members came back with another disk: n2:"
-                        + " this node holds no data, so empty its data folder");
+                        + ", but these members came back with a different data directory: n2:"
+                        + " this node holds no data, so empty its data directory");
     }
 
     @Test

@@ -81,8 +81,8 @@ class TextLoadTest {
     void anErrorNamesItsPartAndWhatIsLoaded() {
         assertThatThrownBy(() -> load("\n" + HEAD + "INSERT INTO nowhere VALUES(1);\nCOMMIT;"))
                 .isInstanceOf(InvalidDatabaseException.class)
-                .hasMessage("invalid SQLite data: the part of the text from line 2 on failed: no such table: nowhere."
-                        + " What stands before it is loaded");
+                .hasMessage("invalid SQLite data: the part of the text from line 2 on failed: no such"
+                        + " table: nowhere; everything before that line was loaded");
 
         assertThat(node.query("SELECT count(*) FROM sqlite_schema")).endsWith("row 0");
         assertThat(node.execute("CREATE TABLE d(p REFERENCES d(p))")).hasSize(1);

@@ -203,7 +203,7 @@ class PeerAskTest {
     void whatIsNoAddressIsNamed(String address) {
         try (var client = PeerNode.client()) {
             assertThatFails(() -> client.ask(address, ANY, SOON), Kind.UNREACHABLE)
-                    .hasMessage("\"" + address + "\" is no address of the form host:port");
+                    .hasMessage("\"" + address + "\" is not an address of the form host:port");
         }
     }
 
@@ -212,7 +212,7 @@ class PeerAskTest {
         try (var http = Stranger.saying("HTTP/1.1 400 Bad Request\r\nContent-Length: 0\r\n\r\n");
                 var client = PeerNode.client()) {
             assertThatFails(() -> client.ask(http.address(), ANY, SOON), Kind.NOT_A_NODE)
-                    .hasMessage(http.address() + " answers HTTP where the node-to-node port was meant");
+                    .hasMessage(http.address() + " is an HTTP port, not a node-to-node port");
         }
     }
 
@@ -221,7 +221,7 @@ class PeerAskTest {
         try (var stranger = Stranger.saying("220 mail.example ESMTP ready, and so on and on\r\n");
                 var client = PeerNode.client()) {
             assertThatFails(() -> client.ask(stranger.address(), ANY, SOON), Kind.NOT_A_NODE)
-                    .hasMessage(stranger.address() + " answers, but not as a node does");
+                    .hasMessage(stranger.address() + " answers, but not with the node-to-node protocol");
         }
     }
 

@@ -151,7 +151,7 @@ class PeerPullTest {
             PeerAskTest.await(begun);
 
             assertThatFails(() -> client.pull(node.address(), folder.resolve("second"), STALL), Kind.REFUSED)
-                    .hasMessageEndingWith("this node hands its database out to 1 others already");
+                    .hasMessageEndingWith("this node is already sending its database to 1 other nodes");
             go.countDown();
 
             assertThat(first.join(Duration.ofSeconds(20))).isTrue();
