@@ -610,13 +610,10 @@
         <version>3.15.0</version>
         <configuration>
           <showWarnings>true</showWarnings>
-          <!-- else javac does not heed procloader, by which ./dev has it load Error Prone once a build -->
-          <forceJavacCompilerUse>true</forceJavacCompilerUse>
           <compilerArgs>
             <arg>-Xlint:all,-processing,-requires-automatic,-requires-transitive-automatic,-classfile,-path</arg>
             <arg>-Werror</arg>
             <arg>-XDcompilePolicy=simple</arg>
-            <arg>-XDprocloader=KeptPlugins</arg>
             <arg>--should-stop=ifError=FLOW</arg>
           </compilerArgs>
           <annotationProcessorPaths>
