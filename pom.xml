@@ -433,6 +433,13 @@
         <groupId>com.github.siom79.japicmp</groupId>
         <artifactId>japicmp</artifactId>
         <version>${japicmp.version}</version>
+        <exclusions>
+          <!-- only its reports in XML need it, and its jars name others that are missing, which javac warns of -->
+          <exclusion>
+            <groupId>org.glassfish.jaxb</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>dev.harrel</groupId>

@@ -34,7 +34,7 @@ final class MethodLength {
                         var last = unit.getLineMap().getLineNumber(positions.getEndPosition(unit, method.getBody()));
                         longest.accumulateAndGet(last - first + 1, Math::max);
                     }
-                    return super.visitMethod(method, unused);
+                    return super.visitMethod(method, null);
                 }
             }.scan(unit, null);
             return longest.get();
