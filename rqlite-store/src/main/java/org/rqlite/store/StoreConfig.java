@@ -177,7 +177,7 @@ public record StoreConfig(
     /// @param lengthMax largest text, BLOB or row in bytes, at least 1024; one call of a function on it cannot
     ///     be interrupted
     /// @param mmap whether readers map the database file into memory
-    /// @param writeBudget time whose worth of steps a write may take if its client set no limit (S6)
+    /// @param writeBudget the default limit on the work of a write; it is converted into steps of SQLite (S6)
     /// @param diskReserve bytes of the disk that the database may not grow into; 0 for none
     public record Sqlite(int readers, int lengthMax, boolean mmap, Duration writeBudget, long diskReserve) {
         /// The usual reserve, 64 MB.

@@ -36,14 +36,14 @@ public final class RegistryFormation implements FormationStrategy {
     private final Backoff backoff;
     private final DeduplicatedLog log = new DeduplicatedLog(LOG);
     private Optional<Claim> claim = Optional.empty();
-    private Standing standing = new Standing(Optional.empty(), 0);
+    private Observation observed = new Observation(Optional.empty(), 0);
     private boolean joined;
 
     private record Claim(long version, long sinceNanos) {}
 
     /// @param cluster the key `cluster`
     /// @param sinceNanos when it was first read so
-    private record Standing(Optional<VersionedValue> cluster, long sinceNanos) {}
+    private record Observation(Optional<VersionedValue> cluster, long sinceNanos) {}
 
     /// Prepares it.
     ///
@@ -187,8 +187,8 @@ public final class RegistryFormation implements FormationStrategy {
     }
 
     private Duration unchanged(Keys keys) {
-        if (!keys.cluster().equals(standing.cluster())) standing = new Standing(keys.cluster(), time.nanos());
-        return Duration.ofNanos(time.nanos() - standing.sinceNanos());
+        if (!keys.cluster().equals(observed.cluster())) observed = new Observation(keys.cluster(), time.nanos());
+        return Duration.ofNanos(time.nanos() - observed.sinceNanos());
     }
 
     // turns come each second, for hours if need be
