@@ -152,7 +152,7 @@ class LoadTest {
     @MethodSource("faults")
     void aFileThatIsNoWholeDatabaseIsRefusedAndChangesNothing(String fault) throws Exception {
         var file = FAULTS.get(fault).apply(DatabaseFiles.ofRows(folder.resolve("file"), 40));
-        var told = fault.startsWith("SQLite format") ? "it does not begin with a SQLite 3 header" : fault;
+        var told = fault.startsWith("SQLite format") ? "neither a SQLite database nor UTF-8 text" : fault;
 
         assertThatThrownBy(() -> load(file))
                 .isInstanceOf(InvalidDatabaseException.class)
