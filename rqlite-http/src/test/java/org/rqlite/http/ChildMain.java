@@ -35,9 +35,9 @@ public final class ChildMain {
 
     private ChildMain() {}
 
-    /// Prints its port, then serves until its input ends.
+    /// Listens on the port that its argument names and prints it, then serves until its input ends.
     public static void main(String[] arguments) throws IOException {
-        var config = HttpConfig.of("127.0.0.1", 0, "");
+        var config = HttpConfig.of("127.0.0.1", Integer.parseInt(arguments[0]), "");
         Halt halt = (_, message, _) -> {
             System.err.println(message);
             Runtime.getRuntime().halt(70);

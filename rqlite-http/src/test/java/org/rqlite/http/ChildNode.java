@@ -9,6 +9,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.rqlite.testkit.Ports;
 
 /// A [ChildMain] in a process of its own, with little of something.
 final class ChildNode implements AutoCloseable {
@@ -43,7 +44,9 @@ final class ChildNode implements AutoCloseable {
                         "-XX:+ExitOnOutOfMemoryError",
                         "-cp",
                         path,
-                        ChildMain.class.getName())
+                        ChildMain.class.getName(),
+                        // not 0: clients of other tests may take the chosen port before the child binds it
+                        Integer.toString(Ports.free()))
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
         return new ChildNode(process, address(process));

@@ -37,6 +37,7 @@ import org.rqlite.api.SnapshotResult;
 import org.rqlite.api.Verification;
 import org.rqlite.api.metrics.Metrics;
 import org.rqlite.security.ApiSecurity;
+import org.rqlite.testkit.Ports;
 
 /// A server over a database and a cluster that do what a test tells them.
 public final class TestNode implements AutoCloseable {
@@ -140,7 +141,7 @@ public final class TestNode implements AutoCloseable {
 
     /// The settings of [#start()].
     public static HttpConfig config() {
-        var config = HttpConfig.of("127.0.0.1", 0, "node1.example:4001");
+        var config = HttpConfig.of("127.0.0.1", Ports.free(), "node1.example:4001");
         return with(config, new HttpConfig.Limits(1024 * 1024, 16 * 1024 * 1024, 256));
     }
 
