@@ -42,6 +42,8 @@ public final class Logging implements AutoCloseable {
         logging.level("org.apache.ratis.thirdparty", Level.WARNING);
         // warns on a machine without a network card, where it makes an address up
         logging.level("org.apache.ratis.thirdparty.io.netty.util.internal.MacAddressUtil", Level.OFF);
+        // logs a stack trace if the node's id has a colon, and then registers its bean under a quoted name
+        logging.level("org.apache.ratis.util.JmxRegister", Level.OFF);
         // warns of each call that fails, which is said elsewhere
         logging.level("io.etcd.jetcd", Level.SEVERE);
         logging.loggers.getFirst().addHandler(handler(config.format(), out));

@@ -35,6 +35,7 @@ class LoggingTest {
             System.getLogger("io.helidon.webserver").log(Level.INFO, "banner");
             System.getLogger("org.rqlite.store").log(Level.DEBUG, "routine");
             LoggerFactory.getLogger("org.apache.ratis.server").info("election");
+            LoggerFactory.getLogger("org.apache.ratis.util.JmxRegister").error("a colon in the name of a bean");
             LoggerFactory.getLogger("org.apache.ratis.grpc.server.GrpcLogAppender")
                     .warn("one more entry not taken");
             LoggerFactory.getLogger("org.apache.ratis.server.impl.TransferLeadership")
