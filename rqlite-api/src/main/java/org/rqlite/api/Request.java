@@ -14,6 +14,9 @@ import java.util.List;
 ///     steps that is the same on every node; zero means the node's default
 /// @param timeout longest wait for an answer; afterwards a write is of unknown fate
 /// @param qualified whether what only reads names its columns `table.column`, where they come from a table
+/// @param firmTimeout whether `timeout` also stops a write that is still running; otherwise the time for which the
+///     write runs does not count, and only `dbTimeout` limits it
+/// @param origin who sent it
 public record Request(
         Kind kind,
         List<Statement> statements,
@@ -21,7 +24,9 @@ public record Request(
         ReadPolicy read,
         Duration dbTimeout,
         Duration timeout,
-        boolean qualified) {
+        boolean qualified,
+        boolean firmTimeout,
+        Origin origin) {
     /// The client verbs.
     public enum Kind {
         /// Runs writes; answers counters, or rows for `RETURNING`.
@@ -37,6 +42,26 @@ public record Request(
         statements = List.copyOf(statements);
         if (dbTimeout.isNegative()) throw new IllegalArgumentException("db timeout must not be negative: " + dbTimeout);
         if (!timeout.isPositive()) throw new IllegalArgumentException("timeout must be positive: " + timeout);
+    }
+
+    /// A request of unknown origin whose timeout does not stop a running write.
+    ///
+    /// @param kind which of the three verbs
+    /// @param statements in the order in which they run
+    /// @param transaction whether all statements form one transaction
+    /// @param read how fresh reads must be
+    /// @param dbTimeout limit on the time inside SQLite
+    /// @param timeout longest wait for an answer
+    /// @param qualified whether reads name their columns `table.column`
+    public Request(
+            Kind kind,
+            List<Statement> statements,
+            boolean transaction,
+            ReadPolicy read,
+            Duration dbTimeout,
+            Duration timeout,
+            boolean qualified) {
+        this(kind, statements, transaction, read, dbTimeout, timeout, qualified, false, Origin.UNKNOWN);
     }
 
     /// A request that names columns as SQLite does.

@@ -114,6 +114,8 @@ public final class Forwarding {
                 request.read(),
                 request.dbTimeout(),
                 Duration.ofNanos(left),
-                request.qualified());
+                request.qualified(),
+                request.firmTimeout(),
+                request.origin());
     }
 }
