@@ -25,7 +25,8 @@ public final class EntryCodec {
     /// | 2 | statements of more than 1 MB, functions of more than 100 arguments |
     /// | 2 | settings and temporary objects that last as long as a request; a table named `dbstat` |
     /// | 3 | entries that have all nodes hash their databases, to be compared |
-    public static final int VERSION = 3;
+    /// | 4 | full-text indexes write their pending terms before the schema is read anew |
+    public static final int VERSION = 4;
 
     private static final int FIRST = 1; // of all kinds of entries that there are
 

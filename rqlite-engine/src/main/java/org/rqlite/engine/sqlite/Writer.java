@@ -21,6 +21,7 @@ final class Writer implements AutoCloseable {
     private static final int WITHOUT_SAMPLES = 2;
     private static final int KEEPS_LAST_INSERT_ID = 2;
     private static final int OWN_LIMITS = 2;
+    private static final int FLUSHES_VIRTUAL_TABLES = 4;
 
     private static final int BUSY_TIMEOUT_MILLIS = 5000;
     private static final int CHECKPOINT_TIMEOUT_MILLIS = 250;
@@ -181,7 +182,9 @@ final class Writer implements AutoCloseable {
         readSchemaAnew();
     }
 
+    /// A reset disconnects the virtual tables. A savepoint first makes FTS write the terms that it holds in memory.
     void readSchemaAnew() {
+        if (level >= FLUSHES_VIRTUAL_TABLES && attempt("SAVEPOINT rqlite_flush").isEmpty()) run("RELEASE rqlite_flush");
         connection.run("PRAGMA writable_schema = RESET");
     }
 
