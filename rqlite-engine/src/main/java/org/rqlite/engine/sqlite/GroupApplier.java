@@ -50,12 +50,14 @@ final class GroupApplier {
             }
         } catch (SqliteException e) {
             // a statement of our own, such as BEGIN: no request is to blame
+            writer.checkNotStopped();
             ResultCodes.haltIfBroken(e);
             throw new IllegalStateException(
                     "unexpected error of SQLite, code=" + e.code() + " error=" + e.getMessage(), e);
         } finally {
             runner.end();
         }
+        writer.checkNotStopped(); // an interruption may have passed for the failure of a request
         return results;
     }
 

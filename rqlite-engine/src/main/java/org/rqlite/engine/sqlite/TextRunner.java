@@ -2,6 +2,8 @@
 package org.rqlite.engine.sqlite;
 
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.rqlite.api.Request;
 import org.rqlite.api.Statement;
@@ -45,6 +47,7 @@ final class TextRunner {
     /// Forgets it: it may be large.
     void end() {
         request = null;
+        writer.applying(Optional.empty());
     }
 
     /// Runs a text.
@@ -146,6 +149,8 @@ final class TextRunner {
             SqlStatement statement, @Nullable Object[] values, Compiled compiled, boolean answersRows) {
         var begun = System.nanoTime();
         var sql = isOptimize(statement) ? OPTIMIZE : statement.text();
+        writer.checkNotStopped();
+        writer.applying(Optional.of(new Applying(Objects.requireNonNull(request), sql)));
         SqliteStatement running;
         try {
             writer.beginStatement(statement);
@@ -163,6 +168,7 @@ final class TextRunner {
             return answersRows ? result : executed(begun);
         } catch (SqliteException e) {
             writer.steps().counting(false);
+            writer.checkNotStopped();
             var result = failure(e, statement);
             count(statement, hasRun(e, sql));
             return result;

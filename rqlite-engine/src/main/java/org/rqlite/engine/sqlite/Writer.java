@@ -38,6 +38,8 @@ final class Writer implements AutoCloseable {
     private final IndexedTimes indexedTimes;
     private boolean statisticsChanged; // since the last call of `beginStatistics`
     private int level = 1;
+    private volatile Optional<Applying> applying = Optional.empty(); // read by any thread
+    private volatile boolean stopped; // set by any thread
 
     private Writer(SqliteConnection connection, ConnectionState state) {
         this.connection = connection;
@@ -47,7 +49,7 @@ final class Writer implements AutoCloseable {
         counters = Counters.install(connection, statements);
         schema = new SchemaFacts(statements);
         indexedTimes = new IndexedTimes(statements, functions.timeFunctions(), schema);
-        connection.onProgress(StepCounter.INTERVAL, steps);
+        connection.onProgress(StepCounter.INTERVAL, () -> stopped || steps.getAsBoolean());
         connection.onRollback(() -> rolledBack = true);
         connection.onRowChange(this::changed);
     }
@@ -103,6 +105,24 @@ final class Writer implements AutoCloseable {
 
     ConnectionState state() {
         return level < KEEPS_LAST_INSERT_ID ? state : state.withLastInsertId(counters.lastInsertId());
+    }
+
+    Optional<Applying> applying() {
+        return applying;
+    }
+
+    void applying(Optional<Applying> statement) {
+        applying = statement;
+    }
+
+    /// Interrupts the statement that runs, and all later ones. Any thread.
+    void stop() {
+        stopped = true;
+    }
+
+    /// Throws after [#stop], so that an interrupted statement never yields a result.
+    void checkNotStopped() {
+        if (stopped) throw new ApplyStoppedException();
     }
 
     /// Whether a transaction was rolled back since the last call of [#clearTrouble].
