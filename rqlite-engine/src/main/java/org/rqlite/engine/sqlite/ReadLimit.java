@@ -7,23 +7,24 @@ import java.time.Duration;
 /// it.
 final class ReadLimit {
     /// Never.
-    static final ReadLimit NONE = new ReadLimit(Long.MAX_VALUE, 0);
+    static final ReadLimit NONE = new ReadLimit(Long.MAX_VALUE, 0, new Cancellation());
 
     private final long nanosMax;
     private final long begunNanos;
-    private volatile String stopped = ""; // why; empty while it may go on
+    private final Cancellation cancellation;
 
-    private ReadLimit(long nanosMax, long begunNanos) {
+    private ReadLimit(long nanosMax, long begunNanos, Cancellation cancellation) {
         this.nanosMax = nanosMax;
         this.begunNanos = begunNanos;
+        this.cancellation = cancellation;
     }
 
     /// Starts now, also while the read still waits for its turn.
     ///
     /// @param limit zero means none
-    static ReadLimit of(Duration limit) {
+    static ReadLimit of(Duration limit, Cancellation cancellation) {
         var nanos = limit.isZero() || limit.compareTo(Duration.ofDays(10_000)) > 0 ? Long.MAX_VALUE : limit.toNanos();
-        return new ReadLimit(nanos, System.nanoTime());
+        return new ReadLimit(nanos, System.nanoTime(), cancellation);
     }
 
     /// Time since the start.
@@ -35,17 +36,17 @@ final class ReadLimit {
     ///
     /// @param reason told to the client
     void stop(String reason) {
-        stopped = reason;
+        if (!equals(NONE)) cancellation.cancel(reason);
     }
 
     boolean reached() {
-        if (!stopped.isEmpty()) return true;
+        if (cancellation.reason().isPresent()) return true;
         return nanosMax != Long.MAX_VALUE && ageNanos() > nanosMax;
     }
 
     /// Why it was stopped.
     String reason() {
-        return stopped.isEmpty() ? TextRunner.QUERY_TIMEOUT : stopped;
+        return cancellation.reason().orElse(TextRunner.QUERY_TIMEOUT);
     }
 
     /// Stops here if it should.

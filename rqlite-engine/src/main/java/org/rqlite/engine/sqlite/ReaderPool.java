@@ -61,23 +61,23 @@ final class ReaderPool implements AutoCloseable {
     /// Runs a read and waits for its end.
     ///
     /// @throws ReadersClosedException if the pool was closed before the read began
-    void read(Request request, ResultSink results) {
-        put(new Read(request, results)).await();
+    void read(Request request, ResultSink results, Cancellation cancellation) {
+        put(new Read(request, results, cancellation)).await();
     }
 
     /// Runs something else that reads, without a limit of its own, and waits for its end.
     ///
     /// @throws ReadersClosedException as [#read]
     void run(Work work) {
-        put(new Read(work, ReadLimit.of(Duration.ZERO))).await();
+        put(new Read(work, ReadLimit.of(Duration.ZERO, new Cancellation()))).await();
     }
 
     /// Runs a read without waiting for its end.
     ///
     /// @return fails as [#read] does
-    CompletableFuture<Boolean> start(Request request, ResultSink results) {
+    CompletableFuture<Boolean> start(Request request, ResultSink results, Cancellation cancellation) {
         try {
-            return put(new Read(request, results)).done;
+            return put(new Read(request, results, cancellation)).done;
         } catch (ReadersClosedException e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -140,8 +140,10 @@ final class ReaderPool implements AutoCloseable {
             this(work, limit, new CompletableFuture<>());
         }
 
-        Read(Request request, ResultSink results) {
-            this((reader, limit) -> reader.read(request, limit, results), ReadLimit.of(request.dbTimeout()));
+        Read(Request request, ResultSink results, Cancellation cancellation) {
+            this(
+                    (reader, limit) -> reader.read(request, limit, results),
+                    ReadLimit.of(request.dbTimeout(), cancellation));
         }
 
         // an interrupt stops the read; its end is waited for, since it may be using the sink
@@ -153,7 +155,7 @@ final class ReaderPool implements AutoCloseable {
                     break;
                 } catch (InterruptedException _) {
                     interrupted = true;
-                    limit.stop("stopped: the client went away");
+                    limit.stop(Cancellation.CLIENT_GONE);
                 } catch (ExecutionException e) {
                     if (e.getCause() instanceof RuntimeException cause) throw cause;
                     throw new IllegalStateException("read failed", e.getCause());

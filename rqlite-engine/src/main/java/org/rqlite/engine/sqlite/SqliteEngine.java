@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -125,6 +126,18 @@ public final class SqliteEngine implements AutoCloseable {
         }
     }
 
+    /// What the writer is doing. Any thread; does not block.
+    ///
+    /// @return empty while no statement of the log runs
+    public Optional<Applying> applying() {
+        return connections.writer().applying();
+    }
+
+    /// Makes [#apply] throw [ApplyStoppedException], now and in every later call, because the node stops. Any thread.
+    public void stopApplying() {
+        connections.writer().stop();
+    }
+
     /// Goes by the rules of a feature level from now on (S5). Apply thread only.
     ///
     /// @param featureLevel of the cluster
@@ -185,7 +198,16 @@ public final class SqliteEngine implements AutoCloseable {
     /// @throws org.rqlite.api.OverloadedException if too many reads wait; nothing was run
     /// @throws org.rqlite.api.SinkClosedException if `results` threw it
     public void query(Request request, ResultSink results) {
-        onReaders(readers -> readers.read(request, results));
+        query(request, results, new Cancellation());
+    }
+
+    /// Answers a read that another thread may cancel; otherwise as [#query(Request, ResultSink)].
+    ///
+    /// @param request let pass by the gate
+    /// @param results called from another thread; may block
+    /// @param cancellation fails the statement that runs, and those after it
+    public void query(Request request, ResultSink results, Cancellation cancellation) {
+        onReaders(readers -> readers.read(request, results, cancellation));
     }
 
     /// Writes the database down as SQL text, from one state of it, on a reader's connection. Blocks until the last
@@ -255,22 +277,23 @@ public final class SqliteEngine implements AutoCloseable {
     ///
     /// @param request let pass by the gate
     /// @param results called from another thread; may block
+    /// @param cancellation fails the statement that runs, and those after it
     /// @return fails as [#query] does; completed on a reader's thread
-    public CompletableFuture<Boolean> start(Request request, ResultSink results) {
-        return connections.readers().start(request, results).exceptionallyCompose(error -> {
+    public CompletableFuture<Boolean> start(Request request, ResultSink results, Cancellation cancellation) {
+        return connections.readers().start(request, results, cancellation).exceptionallyCompose(error -> {
             var cause = error instanceof CompletionException ? error.getCause() : error;
             return cause instanceof ReadersClosedException
-                    ? again(request, results)
+                    ? again(request, results, cancellation)
                     : CompletableFuture.failedFuture(error);
         });
     }
 
     /// Nothing was run: while another file takes this one's place a thread waits for it.
-    private CompletableFuture<Boolean> again(Request request, ResultSink results) {
+    private CompletableFuture<Boolean> again(Request request, ResultSink results, Cancellation cancellation) {
         var done = new CompletableFuture<Boolean>();
         var _ = Thread.ofVirtual().name("read-again").start(() -> {
             try {
-                query(request, results);
+                query(request, results, cancellation);
                 done.complete(true);
             } catch (RuntimeException e) {
                 done.completeExceptionally(e);

@@ -15,7 +15,7 @@ class ReadLimitTest {
     @ParameterizedTest
     @ValueSource(strings = {"PT0S", "PT1H", "P100000D", "PT2562047788015215H30M7S"})
     void lastsAsLongAsItSays(Duration limit) {
-        var read = ReadLimit.of(limit);
+        var read = ReadLimit.of(limit, new Cancellation());
 
         assertThat(read.reached()).isFalse();
         assertThatCode(read::check).doesNotThrowAnyException();
@@ -23,7 +23,7 @@ class ReadLimitTest {
 
     @Test
     void isReachedOnceItsTimeIsOver() {
-        var read = ReadLimit.of(Duration.ofNanos(1));
+        var read = ReadLimit.of(Duration.ofNanos(1), new Cancellation());
         while (read.ageNanos() < 2) Thread.onSpinWait();
 
         assertThat(read.reached()).isTrue();
@@ -36,7 +36,7 @@ class ReadLimitTest {
 
     @Test
     void canBeStoppedFromOutsideAndTellsWhy() throws InterruptedException {
-        var read = ReadLimit.of(Duration.ZERO);
+        var read = ReadLimit.of(Duration.ZERO, new Cancellation());
 
         Thread.ofPlatform()
                 .start(() -> read.stop("stopped: the node is stopping"))
@@ -48,7 +48,7 @@ class ReadLimitTest {
 
     @Test
     void ageGrows() {
-        var read = ReadLimit.of(Duration.ZERO);
+        var read = ReadLimit.of(Duration.ZERO, new Cancellation());
         var first = read.ageNanos();
 
         assertThat(first).isNotNegative();

@@ -189,7 +189,7 @@ class ReaderPoolPropertyTest {
         Held(ReaderPool pool) throws InterruptedException {
             var request = TestEngine.read(false, List.of(Statement.of("SELECT 1")), Duration.ZERO);
             read = CompletableFuture.runAsync(
-                    () -> pool.read(request, new HoldingSink(begun, go)),
+                    () -> pool.read(request, new HoldingSink(begun, go), new Cancellation()),
                     command -> Thread.ofVirtual().start(command));
             assertThat(begun.await(20, TimeUnit.SECONDS)).isTrue();
         }
@@ -240,7 +240,7 @@ class ReaderPoolPropertyTest {
     private static List<StatementResult> read(ReaderPool pool, String sql, Duration limit) {
         var sink = new RecordingSink();
         Request request = TestEngine.read(false, List.of(Statement.of(sql)), limit);
-        pool.read(request, sink);
+        pool.read(request, sink, new Cancellation());
         return sink.results;
     }
 }

@@ -4,6 +4,7 @@ package org.rqlite.store.peer;
 import org.rqlite.api.Request;
 import org.rqlite.api.ResultSink;
 import org.rqlite.api.Served;
+import org.rqlite.engine.sqlite.Cancellation;
 
 /// A request that another node forwards, to be served by whoever is handed it, on any thread: results, then the
 /// end, once. One call at a time.
@@ -12,6 +13,11 @@ public interface Forwarded {
     ///
     /// @return as its client sent it
     Request request();
+
+    /// Stops the request.
+    ///
+    /// @return the same object in each call; cancelled when the other node no longer waits
+    Cancellation cancellation();
 
     /// Takes the results. What does not fit into a message blocks until the other node takes it.
     ///

@@ -12,6 +12,7 @@ import org.rqlite.api.Request;
 import org.rqlite.api.ResultSink;
 import org.rqlite.api.Served;
 import org.rqlite.api.SinkClosedException;
+import org.rqlite.engine.sqlite.Cancellation;
 
 /// One request of a stream, on the node that serves it. Its results go as one reply; if they are too large for that
 /// the other node is told to fetch them, by a call of its own that holds their producer back (I9).
@@ -24,6 +25,7 @@ final class ServedRequest implements Forwarded {
     private final ResultPieces pieces;
     private final CompletableFuture<PeerCall> fetching = new CompletableFuture<>();
     private final CompletableFuture<Boolean> fetched = new CompletableFuture<>(); // all was handed over, or not
+    private final Cancellation cancellation = new Cancellation();
     private final AtomicBoolean over = new AtomicBoolean();
     private boolean last; // the end is being written; whoever serves
     private boolean large; // likewise
@@ -51,6 +53,11 @@ final class ServedRequest implements Forwarded {
     @Override
     public Request request() {
         return request;
+    }
+
+    @Override
+    public Cancellation cancellation() {
+        return cancellation;
     }
 
     @Override
@@ -102,8 +109,9 @@ final class ServedRequest implements Forwarded {
         else stream.end(this, Reply.of(Reply.RESULTS, number, all));
     }
 
-    /// Nobody waits for the results any more: whoever serves is told at the next one that does not fit.
+    /// Nobody waits for the results any more: the request is cancelled.
     void drop() {
+        cancellation.cancel(Cancellation.CLIENT_GONE);
         fetching.completeExceptionally(new SinkClosedException("the other node is gone"));
     }
 

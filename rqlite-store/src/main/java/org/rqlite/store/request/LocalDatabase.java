@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
-import org.rqlite.api.Database;
 import org.rqlite.api.DatabaseException;
 import org.rqlite.api.Request;
 import org.rqlite.api.ResultSink;
@@ -15,6 +14,7 @@ import org.rqlite.api.Served;
 import org.rqlite.engine.log.EncodedRequest;
 import org.rqlite.engine.log.EntryCodec;
 import org.rqlite.engine.log.LoggedRequest;
+import org.rqlite.engine.sqlite.Cancellation;
 import org.rqlite.engine.sqlite.SqliteEngine;
 import org.rqlite.engine.sqlite.StepBudget;
 import org.rqlite.store.apply.DatabaseCounters;
@@ -26,7 +26,7 @@ import org.rqlite.store.read.ReadLevels;
 import org.rqlite.store.room.RoomRules;
 
 /// Serves requests on this node alone: writes if it leads, reads if its database is fresh enough.
-public final class LocalDatabase implements Database {
+public final class LocalDatabase {
     private final Proposer proposer;
     private final SqliteEngine engine;
     private final ReadLevels levels;
@@ -49,10 +49,10 @@ public final class LocalDatabase implements Database {
         this.counters = counters;
     }
 
-    @Override
-    public Served run(Request request, ResultSink results) {
+    /// Serves a request as [org.rqlite.api.Database#run] does. An interrupt of the caller cancels it, too.
+    public Served run(Request request, ResultSink results, Cancellation cancellation) {
         check(request);
-        return readsOnly(request) ? read(request, results) : log(request, results);
+        return readsOnly(request) ? read(request, results, cancellation) : log(request, results, cancellation);
     }
 
     /// Refuses what may not be run anywhere.
@@ -70,16 +70,16 @@ public final class LocalDatabase implements Database {
     }
 
     /// Serves a read that was checked.
-    Served read(Request request, ResultSink results) {
-        if (!levels.await(request.read())) return log(request, results);
+    Served read(Request request, ResultSink results, Cancellation cancellation) {
+        if (!levels.await(request.read())) return log(request, results, cancellation);
         var begun = System.nanoTime();
-        engine.query(request, results);
+        engine.query(request, results, cancellation);
         counters.read(request, System.nanoTime() - begun);
         return Served.LOCALLY;
     }
 
     /// Serves a request that was checked, through the log.
-    Served log(Request request, ResultSink results) {
+    Served log(Request request, ResultSink results, Cancellation cancellation) {
         levels.requireReadyLeader();
         room.check(request);
         var begun = System.nanoTime();
@@ -114,7 +114,7 @@ public final class LocalDatabase implements Database {
         check(request);
         if (!readsOnly(request)) {
             if (!room.concerns(request)) return Optional.of(proposal(forwarded));
-            onThread(() -> log(request, forwarded.results()), forwarded);
+            onThread(() -> log(request, forwarded.results(), forwarded.cancellation()), forwarded);
             return Optional.empty();
         }
         return switch (levels.levelHere(request.read())) {
@@ -126,7 +126,7 @@ public final class LocalDatabase implements Database {
             case STRONG -> Optional.of(proposal(forwarded));
             // never forwarded by this release
             case NONE, LINEARIZABLE, AUTO -> {
-                onThread(() -> read(request, forwarded.results()), forwarded);
+                onThread(() -> read(request, forwarded.results(), forwarded.cancellation()), forwarded);
                 yield Optional.empty();
             }
         };
@@ -134,11 +134,12 @@ public final class LocalDatabase implements Database {
 
     private void startRead(Forwarded forwarded) {
         var begun = System.nanoTime();
-        var _ = engine.start(forwarded.request(), forwarded.results()).whenComplete((_, error) -> {
-            counters.read(forwarded.request(), System.nanoTime() - begun);
-            if (error == null) forwarded.served(Served.LOCALLY);
-            else forwarded.failed(cause(error));
-        });
+        var _ = engine.start(forwarded.request(), forwarded.results(), forwarded.cancellation())
+                .whenComplete((_, error) -> {
+                    counters.read(forwarded.request(), System.nanoTime() - begun);
+                    if (error == null) forwarded.served(Served.LOCALLY);
+                    else forwarded.failed(cause(error));
+                });
     }
 
     private Proposal proposal(Forwarded forwarded) {

@@ -19,6 +19,7 @@ import org.rqlite.api.Request;
 import org.rqlite.api.ResultSink;
 import org.rqlite.api.Served;
 import org.rqlite.engine.log.ReplicatedRecord.Member;
+import org.rqlite.engine.sqlite.Cancellation;
 import org.rqlite.store.disk.DatabaseFolder;
 import org.rqlite.store.disk.HeldSnapshot;
 import org.rqlite.store.membership.AddressBook;
@@ -99,7 +100,7 @@ final class PeerRequestHandler implements PeerHandler {
     @Override
     public Served run(Greeting from, Request request, ResultSink results) {
         counters.asked(request.kind());
-        return opened().database().run(request, results);
+        return opened().database().run(request, results, new Cancellation());
     }
 
     @Override
