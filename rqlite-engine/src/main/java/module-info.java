@@ -7,6 +7,7 @@ import org.jspecify.annotations.NullMarked;
 module org.rqlite.engine {
     requires transitive org.rqlite.api;
     requires java.sql;
+    requires jdk.management; // the size of the heap and of the machine, for the memory limit of a statement
     requires org.xerial.sqlitejdbc;
     requires static org.jspecify;
 

@@ -56,7 +56,7 @@ class ModulesTest {
     @ParameterizedTest
     @CsvSource({
         "org.rqlite.api, ''",
-        "org.rqlite.engine, org.rqlite.api org.xerial.sqlitejdbc java.sql",
+        "org.rqlite.engine, org.rqlite.api org.xerial.sqlitejdbc java.sql jdk.management",
         "org.rqlite.security, org.rqlite.api org.rqlite.thirdparty.bcrypt tools.jackson.core java.naming",
         "org.rqlite.store, org.rqlite.api org.rqlite.security org.rqlite.engine org.rqlite.thirdparty.ratis",
         "org.rqlite.http, org.rqlite.api org.rqlite.security io.helidon tools.jackson.core java.logging jdk.management jdk.jfr",
