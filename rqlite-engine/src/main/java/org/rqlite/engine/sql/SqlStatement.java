@@ -19,6 +19,7 @@ import java.util.Set;
 /// @param pragma the setting that a `PRAGMA` names
 /// @param features what else matters for where it may run
 /// @param rebuild what it writes anew as a whole
+/// @param target the only table that it touches, if it is a row change of a simple form
 public record SqlStatement(
         String text,
         Verb verb,
@@ -30,7 +31,8 @@ public record SqlStatement(
         Set<String> indexedTimeCalls,
         Optional<Pragma> pragma,
         Set<Feature> features,
-        Optional<Rebuild> rebuild) {
+        Optional<Rebuild> rebuild,
+        Optional<Target> target) {
     /// Traits that decide where a statement may run.
     public enum Feature {
         /// Makes a temporary object, which lives as long as its request.
@@ -50,6 +52,8 @@ public record SqlStatement(
         TO_SAVEPOINT,
         /// Makes a virtual table, which may keep changes in memory until a transaction ends.
         VIRTUAL,
+        /// May compute a value that is much larger than those it is given, as `zeroblob(n)` does.
+        ENLARGES,
         /// Declares something `DEFERRED`.
         DEFERRED,
         /// Puts the current time into an index or a generated column.

@@ -48,6 +48,9 @@ final class StatementReader {
         if (indexedTime.now()) features.add(Feature.INDEXES_NOW);
         if (indexedTime.zone()) features.add(Feature.INDEXES_TIME_ZONE);
         if (indexedTime.mathematics()) features.add(Feature.INDEXES_MATHEMATICS);
+        var targets = new TargetReader(tokens);
+        if ((schema || verb.changesRows()) && targets.enlarges()) features.add(Feature.ENLARGES);
+        var simple = verb.changesRows() && !features.contains(Feature.ENLARGES);
         var returning = verb.changesRows() && returning();
         var text = text(sql, end, verb.reads() || returning);
         return new SqlStatement(
@@ -61,7 +64,8 @@ final class StatementReader {
                 indexedTime.calls(),
                 pragma,
                 features,
-                RebuildReader.rebuild(verb, tokens));
+                RebuildReader.rebuild(verb, tokens),
+                simple ? targets.target(verb, parameterCount) : Optional.empty());
     }
 
     /// SQLite takes a comment at the end for part of the last column's name. Elsewhere it is left out: what a statement
