@@ -27,6 +27,20 @@ public final class EncodedRequest {
         ByteBuffer.wrap(bytes).putLong(timeMillis).putLong(seed);
     }
 
+    /// The time that was stamped last.
+    ///
+    /// @return milliseconds since 1970
+    public long timeMillis() {
+        return ByteBuffer.wrap(bytes).getLong(0);
+    }
+
+    /// The seed that was stamped last.
+    ///
+    /// @return start of the random numbers
+    public long seed() {
+        return ByteBuffer.wrap(bytes).getLong(Long.BYTES);
+    }
+
     byte[] bytes() {
         return bytes;
     }

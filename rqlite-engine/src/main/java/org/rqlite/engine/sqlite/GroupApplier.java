@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.rqlite.api.Parameter;
 import org.rqlite.api.Value;
 import org.rqlite.engine.log.LoggedRequest;
 import org.rqlite.engine.log.RequestResult;
@@ -124,13 +123,14 @@ final class GroupApplier {
         var size = 0L;
         for (var text : request.statements()) {
             size += text.sql().length();
-            for (var parameter : text.parameters()) size += size(parameter);
+            for (var parameter : text.parameters()) size += size(parameter.value());
         }
         return size;
     }
 
-    private static long size(Parameter parameter) {
-        return switch (parameter.value()) {
+    /// The bytes of a value, roughly.
+    static long size(Value value) {
+        return switch (value) {
             case Value.Text(var text) -> text.length();
             case Value.Blob(var bytes) -> bytes.size();
             case Value.Null _, Value.Int _, Value.Real _ -> 8;

@@ -126,9 +126,7 @@ final class RequestRunner {
 
     private StatementResult runAlone(Statement text, Request.Kind kind, boolean guarded) {
         var reads = kind == Request.Kind.QUERY || scripts.script(text.sql()).readOnly();
-        if (writer.steps().reached()) {
-            return new Failed(ResultCodes.INTERRUPT, reads ? TextRunner.QUERY_TIMEOUT : TextRunner.EXECUTE_TIMEOUT);
-        }
+        if (writer.steps().reached()) return StepBudget.usedUp(reads);
         return texts.run(text, kind, new Compiled.Fresh(writer.connection()), guarded);
     }
 

@@ -9,6 +9,10 @@ final class ResultCodes {
     /// SQLITE_READONLY.
     static final int ERROR = 1;
     static final int READ_ONLY = 8;
+    /// SQLITE_NOMEM.
+    static final int NO_MEMORY = 7;
+    /// SQLITE_IOERR, also when a quota is used up.
+    static final int IO_ERROR = 10;
     /// SQLITE_INTERRUPT.
     static final int INTERRUPT = 9;
     /// SQLITE_FULL, also when AUTOINCREMENT has used up its numbers.
@@ -28,7 +32,7 @@ final class ResultCodes {
     static Optional<Halt.Reason> broken(SqliteException error) {
         return switch (error.primaryCode()) {
             // BUSY: nobody else may hold a lock
-            case 3, 5, 7, 10, FULL, CANNOT_OPEN, 15, 22 -> Optional.of(Halt.Reason.DISK);
+            case 3, 5, NO_MEMORY, IO_ERROR, FULL, CANNOT_OPEN, 15, 22 -> Optional.of(Halt.Reason.DISK);
             case READ_ONLY -> error.code() == READ_ONLY ? Optional.empty() : Optional.of(Halt.Reason.DISK);
             case CORRUPT ->
                 error.code() == CORRUPT_VIRTUAL_TABLE || error.code() == CORRUPT_SEQUENCE
@@ -48,8 +52,10 @@ final class ResultCodes {
     /// Ends the node if an error on the writer demands it.
     static void haltIfBroken(SqliteException error) {
         broken(error).ifPresent(reason -> {
-            throw new BrokenDatabaseException(
+            var broken = new BrokenDatabaseException(
                     reason, "database cannot be written, code=" + error.code() + " error=" + error.getMessage());
+            broken.initCause(error);
+            throw broken;
         });
     }
 }

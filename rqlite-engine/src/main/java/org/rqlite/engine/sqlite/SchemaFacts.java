@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import org.rqlite.engine.sql.SqlScript;
 import org.rqlite.engine.sql.SqlStatement;
 
@@ -19,6 +20,7 @@ final class SchemaFacts {
 
     private final StatementCache statements;
     private final Map<String, SqlScript> scripts = new LinkedHashMap<>(); // by the text in the schema
+    private final AtomicLong version = new AtomicLong();
     private boolean stale = true;
     private boolean deferredConstraints;
     private boolean virtualTables;
@@ -43,6 +45,12 @@ final class SchemaFacts {
     /// Tells that the schema may have changed, also back.
     void invalidate() {
         stale = true;
+        version.incrementAndGet();
+    }
+
+    /// A number that rises whenever the schema or its statistics may have changed. Any thread.
+    long version() {
+        return version.get();
     }
 
     /// Whether a constraint is checked only when a transaction commits.

@@ -17,6 +17,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rqlite.api.BackupSink;
@@ -25,6 +26,7 @@ import org.rqlite.api.Halt;
 import org.rqlite.api.OverloadedException;
 import org.rqlite.api.Request;
 import org.rqlite.api.ResultSink;
+import org.rqlite.api.Statement;
 import org.rqlite.engine.log.ConnectionState;
 import org.rqlite.engine.log.LoggedRequest;
 import org.rqlite.engine.log.RequestResult;
@@ -45,6 +47,7 @@ public final class SqliteEngine implements AutoCloseable {
     private final EngineConfig config;
     private final ScriptCache scripts;
     private final StatementGate gate;
+    private final Drafts drafts;
     private final int groupRequestsMax;
     private final ReentrantLock swapping = new ReentrantLock(); // held while they are exchanged
     private volatile Connections connections; // of the file in use; written by the apply thread
@@ -60,6 +63,7 @@ public final class SqliteEngine implements AutoCloseable {
         scripts = new ScriptCache();
         gate = new StatementGate(scripts, () -> level);
         connections = Connections.open(config, scripts, state, groupRequestsMax);
+        drafts = new Drafts(config, scripts, () -> connections.writer());
     }
 
     /// Exchanges the file while nothing has it open.
@@ -112,18 +116,23 @@ public final class SqliteEngine implements AutoCloseable {
         return gate;
     }
 
+    /// What tries requests out before they are logged.
+    ///
+    /// @return for the whole life of the engine
+    public Drafts drafts() {
+        return drafts;
+    }
+
     /// Applies requests in order. Apply thread only; blocks until all are committed (I4).
     ///
     /// @param requests any number
     /// @return one result for each, in order
     /// @throws BrokenDatabaseException if this node's database cannot be written; nothing may be answered
     public List<RequestResult> apply(List<LoggedRequest> requests) {
-        enter();
-        try {
+        return writing(() -> {
+            drafts.outdate();
             return connections.applier().apply(requests);
-        } finally {
-            entered.set(false);
-        }
+        });
     }
 
     /// What the writer is doing. Any thread; does not block.
@@ -142,13 +151,12 @@ public final class SqliteEngine implements AutoCloseable {
     ///
     /// @param featureLevel of the cluster
     public void raise(int featureLevel) {
-        enter();
-        try {
+        writing(() -> {
+            drafts.outdate();
             level = featureLevel;
             connections.writer().raise(level);
-        } finally {
-            entered.set(false);
-        }
+            return true;
+        });
     }
 
     /// The settings of the writer's connection, as the last request applied left them (S4). Apply thread
@@ -172,10 +180,10 @@ public final class SqliteEngine implements AutoCloseable {
 
     /// The statements of a request.
     ///
-    /// @param request of any kind, let pass by the gate
+    /// @param texts of a request of any kind, let pass by the gate
     /// @return in order
-    public Stream<SqlStatement> statements(Request request) {
-        return request.statements().stream().flatMap(text -> scripts.script(text.sql()).statements().stream());
+    public Stream<SqlStatement> statements(List<Statement> texts) {
+        return texts.stream().flatMap(text -> scripts.script(text.sql()).statements().stream());
     }
 
     /// How much there is now of what a statement writes anew. Blocks: a table is gone through.
@@ -319,9 +327,12 @@ public final class SqliteEngine implements AutoCloseable {
     /// @throws BrokenDatabaseException if the new file cannot be used; likewise
     public void replace(String why, Swap swap) throws IOException {
         enter();
+        drafts.interrupt();
         swapping.lock();
         try {
             exchanging = true;
+            drafts.outdate();
+            drafts.closeDrafter();
             endContentRead();
             connections.close("stopped: " + why + " took the database's place");
             connections = Connections.open(config, scripts, swap.swap(), groupRequestsMax);
@@ -332,6 +343,7 @@ public final class SqliteEngine implements AutoCloseable {
             throw cannotBeOpened(config, e);
         } finally {
             swapping.unlock();
+            drafts.resume();
             entered.set(false);
         }
     }
@@ -344,8 +356,7 @@ public final class SqliteEngine implements AutoCloseable {
     /// @return whether it succeeded
     /// @throws BrokenDatabaseException if the disk failed
     public Checkpoint checkpoint() {
-        enter();
-        try {
+        return writing(() -> {
             var used = connections;
             if (lastCheckpointBusy)
                 used.readers().stopOlderThan(config.readTimeMax(), "stopped: a snapshot was waiting for this query");
@@ -356,9 +367,7 @@ public final class SqliteEngine implements AutoCloseable {
             }
             lastCheckpointBusy = !used.writer().checkpoint();
             return lastCheckpointBusy ? new Checkpoint.Busy() : new Checkpoint.Done();
-        } finally {
-            entered.set(false);
-        }
+        });
     }
 
     /// Begins to read the content of the database as it is now, beside all that is applied from now on; an earlier
@@ -443,6 +452,7 @@ public final class SqliteEngine implements AutoCloseable {
     /// stays beside it (I5). Not to be called while another method runs, nor twice.
     @Override
     public void close() {
+        drafts.close();
         endContentRead();
         if (!exchanging) connections.close("stopped: the node is stopping");
     }
@@ -462,6 +472,17 @@ public final class SqliteEngine implements AutoCloseable {
         return new BrokenDatabaseException(
                 Halt.Reason.DISK,
                 "database cannot be opened, file=" + config.databaseFile() + " error=" + e.getMessage());
+    }
+
+    private <T> T writing(Supplier<T> work) {
+        enter();
+        drafts.interrupt();
+        try {
+            return work.get();
+        } finally {
+            drafts.resume();
+            entered.set(false);
+        }
     }
 
     private void enter() {

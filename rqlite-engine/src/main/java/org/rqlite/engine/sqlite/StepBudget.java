@@ -2,6 +2,7 @@
 package org.rqlite.engine.sqlite;
 
 import java.time.Duration;
+import org.rqlite.api.StatementResult;
 
 /// Turns a time limit into steps of SQLite's virtual machine, which every node counts alike (S6).
 public final class StepBudget {
@@ -11,6 +12,15 @@ public final class StepBudget {
     private static final long STEPS_MAX = STEPS_PER_MILLI * Duration.ofDays(1).toMillis();
 
     private StepBudget() {}
+
+    /// The result of a statement for which the budget was not enough.
+    ///
+    /// @param reads whether the statement only reads
+    /// @return the error as rqlite words it
+    public static StatementResult.Failed usedUp(boolean reads) {
+        return new StatementResult.Failed(
+                ResultCodes.INTERRUPT, reads ? TextRunner.QUERY_TIMEOUT : TextRunner.EXECUTE_TIMEOUT);
+    }
 
     /// The budget for a time limit.
     ///

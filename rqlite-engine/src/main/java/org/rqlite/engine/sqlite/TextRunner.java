@@ -4,6 +4,7 @@ package org.rqlite.engine.sqlite;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.rqlite.api.Request;
 import org.rqlite.api.Statement;
@@ -32,9 +33,16 @@ final class TextRunner {
 
     private final Writer writer;
     private final ScriptCache scripts;
+    private final Predicate<SqlStatement> replaced;
     private @Nullable LoggedRequest request; // that the texts are of
 
     TextRunner(Writer writer, ScriptCache scripts) {
+        this(writer, scripts, _ -> false);
+    }
+
+    /// @param replaced is offered each statement that may write, and returns true if it has done its work instead
+    TextRunner(Writer writer, ScriptCache scripts, Predicate<SqlStatement> replaced) {
+        this.replaced = replaced;
         this.writer = writer;
         this.scripts = scripts;
     }
@@ -110,6 +118,7 @@ final class TextRunner {
     }
 
     private StatementResult write(SqlStatement statement, @Nullable Object[] values, Compiled compiled) {
+        if (replaced.test(statement)) return EMPTY;
         if (statement.features().contains(Feature.READS_PAGES)
                 && !writer.schema().hidesPages()) return PAGES;
         var vacuum = statement.verb() == Verb.VACUUM && !statement.features().contains(Feature.INTO);
@@ -221,9 +230,7 @@ final class TextRunner {
     }
 
     private Failed failure(SqliteException e, SqlStatement statement) {
-        if (e.primaryCode() == ResultCodes.INTERRUPT) {
-            return new Failed(ResultCodes.INTERRUPT, statement.readOnly() ? QUERY_TIMEOUT : EXECUTE_TIMEOUT);
-        }
+        if (e.primaryCode() == ResultCodes.INTERRUPT) return StepBudget.usedUp(statement.readOnly());
         if (e.primaryCode() == ResultCodes.FULL && writer.sequenceExhausted()) return new Failed(e.code(), message(e));
         if (ResultCodes.lacksRoom(e) && onlyReads()) return new Failed(e.code(), message(e));
         return failed(e);

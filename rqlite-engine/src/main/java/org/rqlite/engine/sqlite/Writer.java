@@ -103,6 +103,10 @@ final class Writer implements AutoCloseable {
         return schema;
     }
 
+    int level() {
+        return level;
+    }
+
     ConnectionState state() {
         return level < KEEPS_LAST_INSERT_ID ? state : state.withLastInsertId(counters.lastInsertId());
     }
@@ -290,7 +294,7 @@ final class Writer implements AutoCloseable {
         functions.close();
     }
 
-    private long number(String sql) {
+    long number(String sql) {
         try (var statement = connection.prepare(sql)) {
             statement.execute(SqliteStatement.NO_VALUES);
             return statement.columnLong(0);

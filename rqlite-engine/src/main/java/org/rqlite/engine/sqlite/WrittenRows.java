@@ -21,9 +21,12 @@ final class WrittenRows {
     /// @return false if there is no room for it
     boolean add(SqliteStatement statement, int columns) {
         var row = new Value[columns];
-        for (var i = 0; i < columns; i++) row[i] = value(statement, i);
+        for (var i = 0; i < columns; i++) {
+            row[i] = value(statement, i);
+            if (size > SIZE_MAX) return false;
+        }
         rows.add(List.of(row));
-        return size <= SIZE_MAX;
+        return true;
     }
 
     List<List<Value>> rows() {

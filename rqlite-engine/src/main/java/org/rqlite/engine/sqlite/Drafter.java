@@ -1,0 +1,132 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.rqlite.engine.sqlite;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import org.rqlite.engine.log.ConnectionState;
+import org.rqlite.engine.sql.ScriptCache;
+
+/// A second writing connection that never commits. It serves one schema and one set of connection settings, and is
+/// replaced when they change or when a draft may have left a trace on it. One thread.
+final class Drafter implements AutoCloseable {
+    private static final long QUOTA_SUSPECT_BYTES = 1 << 20;
+
+    private final Writer original;
+    private final long schemaVersion;
+    private final ConnectionState settings;
+    private final Writer writer;
+    private final DraftRunner runner;
+    private final long pageBytes;
+    private long cacheBytes;
+    private long roomBytes; // for which the limits of this draft are set; 0 for none yet
+    private boolean spent;
+
+    /// @param original the writer that applies the log; it must not run while any method of the drafter does
+    Drafter(EngineConfig config, ScriptCache scripts, Writer original) {
+        this.original = original;
+        schemaVersion = original.schema().version();
+        settings = original.state().withLastInsertId(0);
+        writer = Writer.open(config, settings);
+        writer.run("BEGIN IMMEDIATE");
+        writer.raise(original.level());
+        writer.run("ROLLBACK");
+        runner = new DraftRunner(writer, scripts);
+        pageBytes = writer.number("PRAGMA page_size");
+    }
+
+    /// Whether it still behaves as the original does.
+    boolean isFit() {
+        return !spent
+                && original.schema().version() == schemaVersion
+                && original.level() == writer.level()
+                && original.state().withLastInsertId(0).equals(settings);
+    }
+
+    SmallWrites smallWrites() {
+        return SmallWrites.read(writer.connection());
+    }
+
+    DraftWatch watch(BooleanSupplier writerWaits, LongSupplier freeBytes) {
+        return new DraftWatch(writer, writerWaits, freeBytes);
+    }
+
+    /// Drafts as many of the requests as fit into a short time, and the first one however long it takes. Only the
+    /// first is ever refused: a later one that is stopped may have met the limits of the others, so it gets its own
+    /// draft. If the drafter is not fit afterwards, it must be closed to end its transaction.
+    ///
+    /// @param current passed on to [Draft.Ended]
+    Draft run(List<DraftRequest> requests, DraftWatch watch, BooleanSupplier current) {
+        var begun = System.nanoTime();
+        spent = true; // unless the draft ends in order
+        roomBytes = 0;
+        runner.begin(original.counters().lastInsertId());
+        var ended = 0;
+        var traces = false;
+        for (var request : requests) {
+            if (runner.leavesTraces(request.request())) {
+                if (ended > 0) break;
+                traces = true;
+            }
+            var stop = run(request, watch);
+            if (stop.isPresent()) return ended > 0 ? new Draft.Ended(ended, current) : withResults(stop.get());
+            var sawEarlier =
+                    !runner.wasRestarted() || request.request().statements().size() == 1;
+            if (ended == 0 || sawEarlier) ended++;
+            if (traces || runner.wasRestarted() || System.nanoTime() - begun > DraftWatch.SHORT_NANOS) break;
+        }
+        runner.rollBack();
+        // a long draft has filled a cache that short ones do not need
+        spent = traces || System.nanoTime() - begun > 20 * DraftWatch.SHORT_NANOS;
+        return new Draft.Ended(ended, current);
+    }
+
+    private Draft withResults(Draft stop) {
+        return stop instanceof Draft.OutOfBudget used ? new Draft.OutOfBudget(used.text(), runner.results()) : stop;
+    }
+
+    private Optional<Draft> run(DraftRequest request, DraftWatch watch) {
+        limit(request.roomBytes());
+        watch.beginRequest(request);
+        try {
+            runner.run(request.request(), watch);
+        } catch (ApplyStoppedException _) {
+            // the watch knows why
+        } catch (SqliteException e) {
+            if (!stopsForLack(e, watch) && watch.endRequest().isEmpty()) throw e;
+        } catch (BrokenDatabaseException e) {
+            if (!(e.getCause() instanceof SqliteException cause && stopsForLack(cause, watch))) throw e;
+        }
+        return watch.endRequest();
+    }
+
+    private static boolean stopsForLack(SqliteException error, DraftWatch watch) {
+        var code = error.primaryCode();
+        if (code == ResultCodes.NO_MEMORY) {
+            watch.stop(new Draft.OutOfMemory(MemoryGauge.exceeded()));
+            return true;
+        }
+        var full = ResultCodes.lacksRoom(error)
+                || (code == ResultCodes.IO_ERROR && watch.peakBytes() > QUOTA_SUSPECT_BYTES);
+        if (full) watch.stop(new Draft.OutOfRoom());
+        return full;
+    }
+
+    // A new page takes its room twice: in the WAL, and in the main file at the next checkpoint.
+    private void limit(long room) {
+        if (room == roomBytes) return;
+        roomBytes = room;
+        var connection = writer.connection();
+        var pages = writer.number("PRAGMA page_count") + room / 2 / pageBytes;
+        connection.run("PRAGMA max_page_count = " + pages);
+        if (DraftWatch.cacheBytes(room) == cacheBytes) return;
+        cacheBytes = DraftWatch.cacheBytes(room);
+        connection.run("PRAGMA cache_size = -" + (cacheBytes >> 10));
+    }
+
+    @Override
+    public void close() {
+        writer.close();
+    }
+}
