@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.api;
 
-/// A transaction whose COMMIT failed, such as on a deferred foreign key. All of it was rolled back, on every node
-/// alike.
+/// A request of which nothing was written: its COMMIT failed, such as on a deferred foreign key, or it was stopped
+/// before it entered the log.
 public final class TransactionFailedException extends DatabaseException {
     private static final long serialVersionUID = 1L;
 
-    /// Passes on why COMMIT failed.
+    /// Says why.
     ///
-    /// @param message SQLite's own text
+    /// @param message SQLite's own text, or why the request was stopped
     public TransactionFailedException(String message) {
         super(message);
     }

@@ -3,6 +3,7 @@ package org.rqlite.store.apply;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.rqlite.api.Bytes;
@@ -22,6 +23,8 @@ import org.rqlite.store.disk.SnapshotOutcome;
 
 /// The SQLite database and its markers, as the log drives them.
 public final class SqliteDatabase implements AppliedDatabase {
+    private static final Duration DRAFT_WAIT = Duration.ofSeconds(1);
+
     private final SqliteEngine engine;
     private final DatabaseFolder folder;
     private final ContentCheck checks;
@@ -63,10 +66,15 @@ public final class SqliteDatabase implements AppliedDatabase {
     @Override
     public boolean snapshot(TermIndex at, ReplicatedRecord record) throws IOException {
         var bytes = Bytes.copyOf(RecordCodec.encode(record));
-        return switch (folder.snapshot(at, bytes, () -> engine.checkpoint() instanceof Checkpoint.Done)) {
-            case SnapshotOutcome.Taken _ -> true;
-            case SnapshotOutcome.Busy _, SnapshotOutcome.Held _ -> false;
-        };
+        if (!engine.drafts().pause(DRAFT_WAIT)) return false;
+        try {
+            return switch (folder.snapshot(at, bytes, () -> engine.checkpoint() instanceof Checkpoint.Done)) {
+                case SnapshotOutcome.Taken _ -> true;
+                case SnapshotOutcome.Busy _, SnapshotOutcome.Held _ -> false;
+            };
+        } finally {
+            engine.drafts().resume();
+        }
     }
 
     @Override

@@ -27,6 +27,8 @@ final class Batch {
     private int next; // piece to be proposed next
 
     private final long startNanos;
+    private long progressNanos; // when it was sent, or when entries were last seen being applied
+    private boolean drafted;
     private final @Nullable NodeEntry own; // if it is an entry of the node itself
 
     /// @param number of the first entry; each piece takes one more
@@ -47,6 +49,7 @@ final class Batch {
         this.content = content;
         this.upload = upload;
         this.startNanos = startNanos;
+        this.progressNanos = startNanos;
         this.own = own;
         this.pieces = content.length <= ENTRY_BYTES_MAX ? 1 : Math.ceilDiv(content.length, PIECE_BYTES);
     }
@@ -66,9 +69,22 @@ final class Batch {
         return pieces;
     }
 
-    /// Whether nothing else may be in flight: an upload, or an entry of the node's own.
+    /// Whether nothing else may be in flight: an upload, an entry of the node's own, or drafted requests, which may
+    /// change the schema by which the next ones are judged.
     boolean isAlone() {
-        return pieces > 1 || proposals.isEmpty();
+        return pieces > 1 || proposals.isEmpty() || drafted;
+    }
+
+    /// Notes that its requests were drafted.
+    Batch drafted() {
+        drafted = true;
+        return this;
+    }
+
+    /// Committed entries are being applied, so the time until now is not the log's fault.
+    void applying(long nowNanos) {
+        progressNanos = nowNanos;
+        for (var proposal : proposals) proposal.running(nowNanos);
     }
 
     boolean owns(long entryNumber) {
@@ -101,7 +117,7 @@ final class Batch {
     /// Whether it has been under way for longer than it may.
     boolean isLate(long nowNanos, long usualNanos) {
         var more = own == null ? 0 : own.more().toNanos();
-        return ageNanos(nowNanos) > usualNanos + more;
+        return nowNanos - progressNanos > usualNanos + more;
     }
 
     /// Those whose time is over and that have no outcome yet.

@@ -26,11 +26,15 @@ public final class PendingProposal {
             return proposal.outcome().get();
         } catch (ExecutionException e) {
             if (e.getCause() instanceof DatabaseException known) throw known;
+            if (e.getCause() instanceof OutOfBudgetException spent) throw spent;
             throw new IllegalStateException("a request failed in an unknown way", e.getCause());
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            if (proposer.withdraw(proposal))
-                throw new OverloadedException("interrupted while waiting to append to the log");
+            if (proposer.withdraw(proposal)) {
+                var withdrawn = new OverloadedException("interrupted while waiting to append to the log");
+                proposal.outcome().completeExceptionally(withdrawn); // stops its draft
+                throw withdrawn;
+            }
             throw new CommitUnknownException("interrupted while committing log");
         }
     }

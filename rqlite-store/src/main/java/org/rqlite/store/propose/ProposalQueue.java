@@ -53,26 +53,37 @@ final class ProposalQueue {
         return waited;
     }
 
-    /// Takes those out whose time is over.
+    /// Takes those out whose time is over or that were cancelled.
     List<Proposal> takeOver(long nowNanos) {
-        var over =
-                waiting.stream().filter(proposal -> proposal.isOver(nowNanos)).toList();
+        var over = waiting.stream()
+                .filter(proposal ->
+                        proposal.isOver(nowNanos) || proposal.cancelled().isPresent())
+                .toList();
         over.forEach(this::remove);
         return over;
     }
 
-    /// Takes out what the next entry holds: one at least, if any waits.
-    List<Proposal> takeBatch() {
+    /// What the next entry can hold: one at least, if any waits.
+    List<Proposal> nextBatch() {
         var batch = new ArrayList<Proposal>(Math.min(waiting.size(), BATCH_REQUESTS_MAX));
         var size = 0L;
-        while (!waiting.isEmpty() && batch.size() < BATCH_REQUESTS_MAX) {
-            var next = waiting.element().request().size();
-            if (!batch.isEmpty() && size + next > BATCH_BYTES_MAX) break;
-            batch.add(waiting.remove());
-            size += next;
+        for (var proposal : waiting) {
+            size += proposal.request().size();
+            if (batch.size() == BATCH_REQUESTS_MAX || (!batch.isEmpty() && size > BATCH_BYTES_MAX)) break;
+            batch.add(proposal);
         }
-        bytes -= size;
         return batch;
+    }
+
+    /// Takes these out if they are the first in line, and returns whether they are.
+    boolean takeFirst(List<Proposal> proposals) {
+        var line = waiting.iterator();
+        for (var proposal : proposals) {
+            if (!line.hasNext() || !line.next().equals(proposal)) return false;
+        }
+        for (var i = 0; i < proposals.size(); i++)
+            bytes -= waiting.remove().request().size();
+        return true;
     }
 
     List<Proposal> takeAll() {

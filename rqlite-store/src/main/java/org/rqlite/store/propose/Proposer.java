@@ -34,7 +34,7 @@ import org.rqlite.store.apply.BatchResults;
 /// Whoever finds nothing in flight sends what waits; else the thread that hears of its commit does. So a lone
 /// request is appended on its caller's thread, and under load each entry takes all that came while the last one
 /// was committed. When an entry fails its requests are of unknown fate and those that wait were certainly
-/// not written.
+/// not written. Requests that could run away go through the [DraftTurn] first.
 public final class Proposer implements BatchResults {
     static final int REQUEST_BYTES_MAX = 256 << 20; // S8: bounds the time without a snapshot
 
@@ -51,6 +51,9 @@ public final class Proposer implements BatchResults {
     private final ProposalQueue waiting = new ProposalQueue(); // guarded by lock
     private final NodeEntries own = new NodeEntries(); // guarded by lock: entries of the node itself, go first
     private final ArrayDeque<Batch> inFlight = new ArrayDeque<>(); // guarded by lock: the oldest first
+    private final DraftTurn drafts = new DraftTurn(lock, waiting, this::sendWaiting);
+    private volatile CompletableFuture<?> appended = CompletableFuture.completedFuture(true); // the last entry sent
+    private volatile CompletableFuture<?> givenUp = appended; // the last entry that was sent and given up
     private boolean timerSet; // guarded by lock: a thread waits until the next batch may be sent
     private long numbers; // guarded by lock: entries numbered so far
     private boolean held; // guarded by lock: nothing is sent
@@ -85,21 +88,22 @@ public final class Proposer implements BatchResults {
     /// @throws org.rqlite.api.RequestTooLargeException if it is larger than any upload may be
     /// @throws NotOpenException if the node is closing
     public PendingProposal propose(EncodedRequest request, Duration timeout) {
-        var proposal = Proposal.of(request, timeout);
-        propose(proposal);
-        return new PendingProposal(proposal, this);
+        return propose(Proposal.of(request, timeout));
     }
 
-    void propose(Proposal proposal) {
+    /// The same for a request that may need a draft.
+    public PendingProposal propose(Proposal proposal) {
+        boolean free;
         lock.lock();
         try {
             var refusal = enqueue(proposal);
             if (refusal.isPresent()) throw refusal.get();
-            if (!maySend()) return;
+            free = maySend();
         } finally {
             lock.unlock();
         }
-        sendWaiting();
+        if (free) sendWaiting();
+        return new PendingProposal(proposal, this);
     }
 
     /// Queues requests that came together, all before the first may be sent: else that one would go alone
@@ -181,12 +185,7 @@ public final class Proposer implements BatchResults {
 
     /// The upload that was begun has ended; if it is not whole it is aborted.
     void endUpload() {
-        lock.lock();
-        try {
-            own.keepNothing();
-        } finally {
-            lock.unlock();
-        }
+        change(() -> own.keepNothing());
         tidy();
     }
 
@@ -194,25 +193,15 @@ public final class Proposer implements BatchResults {
     /// leader, as no snapshot is taken before (S8).
     public void tidy() {
         var unfinished = applied.get().record().flatMap(record -> record.upload());
-        lock.lock();
-        try {
-            if (!inFlight.isEmpty() || !own.isStale(unfinished)) return; // what is under way looks when it is committed
-        } finally {
-            lock.unlock();
-        }
-        sendWaiting();
+        // what is under way looks when it is committed
+        if (locked(() -> inFlight.isEmpty() && own.isStale(unfinished))) sendWaiting();
     }
 
     /// Takes a request out of the queue.
     ///
     /// @return whether it still waited: then it certainly will not be written
     boolean withdraw(Proposal proposal) {
-        lock.lock();
-        try {
-            return waiting.remove(proposal);
-        } finally {
-            lock.unlock();
-        }
+        return locked(() -> waiting.remove(proposal));
     }
 
     @Override
@@ -245,29 +234,30 @@ public final class Proposer implements BatchResults {
 
     /// Gives up what is in flight if the oldest of it has been for too long; called now and then.
     public void giveUpAfter(long nanos) {
-        lock.lock();
-        try {
-            var oldest = inFlight.peek();
-            if (oldest == null || !oldest.isLate(System.nanoTime(), nanos)) return;
-        } finally {
-            lock.unlock();
-        }
+        if (locked(() -> inFlight.isEmpty() || !inFlight.peek().isLate(System.nanoTime(), nanos))) return;
         fail(Optional.empty(), new CommitUnknownException("timed out committing log"), new NotReadyException());
     }
 
-    /// Ends the wait of each request whose time is over; called now and then.
+    /// Tells that committed entries are being applied, however long that takes: what is in flight is not late.
+    public void applying(long nowNanos) {
+        change(() -> inFlight.forEach(batch -> batch.applying(nowNanos)));
+    }
+
+    /// Ends the wait of each request whose time is over or that was cancelled; called now and then.
     public void expire(long nowNanos) {
         List<Proposal> unsent;
+        Optional<Proposal> running;
         var sent = new ArrayList<Proposal>();
         lock.lock();
         try {
+            running = drafts.running();
+            running.ifPresent(proposal -> proposal.running(nowNanos));
             unsent = waiting.takeOver(nowNanos);
             inFlight.forEach(batch -> sent.addAll(batch.over(nowNanos)));
         } finally {
             lock.unlock();
         }
-        unsent.forEach(proposal -> proposal.outcome()
-                .completeExceptionally(new OverloadedException("timed out waiting to append to the log")));
+        for (var proposal : unsent) proposal.end(running.equals(Optional.of(proposal)));
         sent.forEach(proposal ->
                 proposal.outcome().completeExceptionally(new CommitUnknownException("timed out committing log")));
     }
@@ -275,22 +265,12 @@ public final class Proposer implements BatchResults {
     /// Sends nothing until [#release()], so that leadership can be handed over with nothing in flight,
     /// hence nothing of unknown fate.
     public void hold() {
-        lock.lock();
-        try {
-            held = true;
-        } finally {
-            lock.unlock();
-        }
+        change(() -> held = true);
     }
 
     /// Lets what waits be sent again.
     public void release() {
-        lock.lock();
-        try {
-            held = false;
-        } finally {
-            lock.unlock();
-        }
+        change(() -> held = false);
         sendWaiting();
     }
 
@@ -301,6 +281,7 @@ public final class Proposer implements BatchResults {
         lock.lock();
         try {
             closed = true;
+            drafts.close();
             ended = own.takeAwaited();
             own.clear();
             refused = waiting.takeAll();
@@ -313,22 +294,21 @@ public final class Proposer implements BatchResults {
 
     /// Whether an entry was sent and is neither applied nor given up.
     public boolean hasEntriesInFlight() {
-        lock.lock();
-        try {
-            return !inFlight.isEmpty();
-        } finally {
-            lock.unlock();
-        }
+        return locked(() -> !inFlight.isEmpty());
     }
 
     /// How many requests wait.
     public int waiting() {
-        lock.lock();
-        try {
-            return waiting.size();
-        } finally {
-            lock.unlock();
-        }
+        return locked(() -> waiting.size());
+    }
+
+    DraftTurn draftTurn() {
+        return drafts;
+    }
+
+    /// Whether no entry that was given up can still be applied, so that a draft sees the state that counts.
+    boolean isSettled() {
+        return givenUp.isDone();
     }
 
     /// Sends what may be sent now, in order.
@@ -345,16 +325,10 @@ public final class Proposer implements BatchResults {
     private void sendNextPiece(long number) {
         sending.lock();
         try {
-            Optional<Batch> upload;
-            lock.lock();
-            try {
-                upload = inFlight.stream()
-                        .filter(batch -> batch.owns(number) && batch.hasNext())
-                        .findFirst();
-            } finally {
-                lock.unlock();
-            }
-            upload.ifPresent(this::send);
+            locked(() -> inFlight.stream()
+                            .filter(batch -> batch.owns(number) && batch.hasNext())
+                            .findFirst())
+                    .ifPresent(this::send);
         } finally {
             sending.unlock();
         }
@@ -379,7 +353,7 @@ public final class Proposer implements BatchResults {
     /// Whether a batch may be sent now; if one may be sent later, sets a timer for it.
     private boolean maySend() {
         if (held || (waiting.isEmpty() && own.isEmpty() && !inFlight.isEmpty())) return false;
-        // an upload, or an entry of the node's own, goes alone
+        if (drafts.isBusy() && own.isEmpty() && !waiting.isEmpty()) return false;
         if (!inFlight.isEmpty() && (inFlight.peekLast().isAlone() || !own.isEmpty())) return false;
         var wait = waitNanos(System.nanoTime());
         if (wait > 0 && wait < InFlightWindow.NEVER && !timerSet) {
@@ -396,12 +370,7 @@ public final class Proposer implements BatchResults {
 
     private void sendAfter(long nanos) {
         LockSupport.parkNanos(nanos);
-        lock.lock();
-        try {
-            timerSet = false;
-        } finally {
-            lock.unlock();
-        }
+        change(() -> timerSet = false);
         sendWaiting();
     }
 
@@ -409,17 +378,21 @@ public final class Proposer implements BatchResults {
         var state = applied.get();
         var mine = own.next(state.record().flatMap(record -> record.upload()));
         if (mine.isPresent()) return Optional.of(Batch.of(++numbers, mine.get(), System.nanoTime()));
-        if (waiting.isEmpty()) return Optional.empty();
+        var drafted = drafts.takeEnded();
+        if (!drafted.isEmpty()) return Optional.of(batch(drafted).drafted());
+        if (waiting.isEmpty() || drafts.isBusy()) return Optional.empty();
+        var proposals = waiting.nextBatch();
+        var needsDraft = proposals.stream().anyMatch(Proposal::needsDraft);
+        if (needsDraft && !inFlight.isEmpty()) return Optional.empty(); // a draft must see all that comes before it
         var time =
                 times.next(state.record().map(record -> record.lastTimeMillis()).orElse(0L));
-        var proposals = waiting.takeBatch();
         for (var proposal : proposals) proposal.request().stamp(time, seeds.next());
-        return Optional.of(batch(
-                proposals,
-                EntryCodec.batch(proposals.stream().map(Proposal::request).toList())));
+        if (needsDraft) drafts.offer(proposals);
+        return !needsDraft && waiting.takeFirst(proposals) ? Optional.of(batch(proposals)) : Optional.empty();
     }
 
-    private Batch batch(List<Proposal> proposals, byte[] content) {
+    private Batch batch(List<Proposal> proposals) {
+        var content = EntryCodec.batch(proposals.stream().map(Proposal::request).toList());
         var upload = new UUID(seeds.next(), seeds.next());
         var batch = new Batch(numbers + 1, proposals, content, upload, System.nanoTime());
         numbers += batch.pieces();
@@ -430,7 +403,7 @@ public final class Proposer implements BatchResults {
         try {
             var level =
                     applied.get().record().map(record -> record.featureLevel()).orElse(1);
-            var _ = log.append(batch.nextNumber(), EntryCodec.mark(batch.nextEntry(), level))
+            appended = log.append(batch.nextNumber(), EntryCodec.mark(batch.nextEntry(), level))
                     .whenComplete((_, error) -> {
                         if (error != null) failed(batch, error);
                     });
@@ -467,6 +440,7 @@ public final class Proposer implements BatchResults {
             if (only.isPresent() && !inFlight.contains(only.get())) return; // ended before
             failed = only.map(List::of).orElseGet(() -> List.copyOf(inFlight));
             inFlight.removeAll(failed);
+            if (!failed.isEmpty()) givenUp = appended;
             ended = own.takeAwaited();
             refused = waiting.takeAll();
         } finally {
@@ -475,5 +449,23 @@ public final class Proposer implements BatchResults {
         failed.forEach(batch -> batch.fail(sent));
         ended.forEach(entry -> entry.outcome().completeExceptionally(unsent));
         refused.forEach(proposal -> proposal.outcome().completeExceptionally(unsent));
+    }
+
+    private <T> T locked(Supplier<T> read) {
+        lock.lock();
+        try {
+            return read.get();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void change(Runnable write) {
+        lock.lock();
+        try {
+            write.run();
+        } finally {
+            lock.unlock();
+        }
     }
 }

@@ -11,15 +11,19 @@ import org.rqlite.api.DatabaseException;
 import org.rqlite.api.Request;
 import org.rqlite.api.ResultSink;
 import org.rqlite.api.Served;
-import org.rqlite.engine.log.EncodedRequest;
+import org.rqlite.api.Statement;
 import org.rqlite.engine.log.EntryCodec;
 import org.rqlite.engine.log.LoggedRequest;
+import org.rqlite.engine.log.RequestResult;
+import org.rqlite.engine.sql.SqlStatement;
 import org.rqlite.engine.sqlite.Cancellation;
+import org.rqlite.engine.sqlite.Draft;
 import org.rqlite.engine.sqlite.SqliteEngine;
 import org.rqlite.engine.sqlite.StepBudget;
 import org.rqlite.store.apply.DatabaseCounters;
 import org.rqlite.store.peer.Forwarded;
 import org.rqlite.store.propose.Committed;
+import org.rqlite.store.propose.OutOfBudgetException;
 import org.rqlite.store.propose.Proposal;
 import org.rqlite.store.propose.Proposer;
 import org.rqlite.store.read.ReadLevels;
@@ -83,10 +87,54 @@ public final class LocalDatabase {
         levels.requireReadyLeader();
         room.check(request);
         var begun = System.nanoTime();
-        var committed = proposer.propose(encode(request), request.timeout()).await();
-        counters.committed(System.nanoTime() - begun);
-        Results.handOver(committed.result(), request.qualified(), results);
-        return new Served(committed.index() + 1); // rqlite counts from 1
+        try {
+            var committed = proposer.propose(proposal(request, cancellation)).await();
+            counters.committed(System.nanoTime() - begun);
+            return handOver(committed, request, results);
+        } catch (OutOfBudgetException e) {
+            return outOfBudget(request, e.draft(), results, cancellation);
+        }
+    }
+
+    /// Answers as if the request had used up its budget in the log: the texts before that one are carried out, unless
+    /// the request is a transaction.
+    private Served outOfBudget(
+            Request request, Draft.OutOfBudget draft, ResultSink results, Cancellation cancellation) {
+        if (readsOnly(request)) return readLong(request, results, cancellation);
+        var texts = request.statements();
+        var served = Served.LOCALLY;
+        if (request.transaction()) {
+            Results.handOver(new RequestResult.Answered(draft.before()), request.qualified(), results);
+        } else if (!draft.before().isEmpty()) {
+            served = log(with(request, texts.subList(0, draft.text())), results, cancellation);
+        }
+        for (var text : texts.subList(draft.text(), request.transaction() ? draft.text() + 1 : texts.size())) {
+            if (text.sql().isEmpty()) continue;
+            var timeout = StepBudget.usedUp(engine.statements(List.of(text)).allMatch(SqlStatement::readOnly));
+            results.failed(timeout.code(), timeout.message());
+        }
+        return served;
+    }
+
+    /// Serves a long read at level `strong` without holding up the writes of all nodes: only an empty request goes
+    /// through the log, and a reader answers after it.
+    private Served readLong(Request request, ResultSink results, Cancellation cancellation) {
+        var served = log(with(request, List.of()), results, cancellation);
+        engine.query(request, results, cancellation);
+        return served;
+    }
+
+    private static Request with(Request request, List<Statement> statements) {
+        return new Request(
+                request.kind(),
+                statements,
+                request.transaction(),
+                request.read(),
+                request.dbTimeout(),
+                request.timeout(),
+                request.qualified(),
+                request.firmTimeout(),
+                request.origin());
     }
 
     /// Serves requests of another node that came together, without waiting for them. Those that go through the log
@@ -146,19 +194,24 @@ public final class LocalDatabase {
         levels.requireReadyLeader();
         var request = forwarded.request();
         var begun = System.nanoTime();
-        var proposal = Proposal.of(encode(request), request.timeout());
+        var proposal = proposal(request, forwarded.cancellation());
         var _ = proposal.outcome().whenComplete((committed, error) -> {
             if (error == null) counters.committed(System.nanoTime() - begun);
-            if (error != null) forwarded.failed(cause(error));
+            if (error instanceof OutOfBudgetException spent)
+                onThread(
+                        () -> outOfBudget(request, spent.draft(), forwarded.results(), forwarded.cancellation()),
+                        forwarded);
+            else if (error != null) forwarded.failed(cause(error));
             // this is the thread that applies: it must not wait for the other node
-            else if (Results.isBrief(committed.result())) end(forwarded, () -> handOver(committed, forwarded));
-            else onThread(() -> handOver(committed, forwarded), forwarded);
+            else if (Results.isBrief(committed.result()))
+                end(forwarded, () -> handOver(committed, request, forwarded.results()));
+            else onThread(() -> handOver(committed, request, forwarded.results()), forwarded);
         });
         return proposal;
     }
 
-    private static Served handOver(Committed committed, Forwarded forwarded) {
-        Results.handOver(committed.result(), forwarded.request().qualified(), forwarded.results());
+    private static Served handOver(Committed committed, Request request, ResultSink results) {
+        Results.handOver(committed.result(), request.qualified(), results);
         return new Served(committed.index() + 1); // rqlite counts from 1
     }
 
@@ -178,16 +231,24 @@ public final class LocalDatabase {
         return error instanceof CompletionException && error.getCause() != null ? error.getCause() : error;
     }
 
-    private EncodedRequest encode(Request request) {
-        var encoded = EntryCodec.encode(new LoggedRequest(
+    private Proposal proposal(Request request, Cancellation cancellation) {
+        var logged = new LoggedRequest(
                 request.kind(),
                 request.statements(),
                 request.transaction(),
                 0, // time and seed: set when it gets its place in the log
                 0,
                 StepBudget.of(request.dbTimeout(), writeBudget),
-                Optional.empty()));
+                Optional.empty());
+        var encoded = EntryCodec.encode(logged);
         room.checkSize(encoded.size());
-        return encoded;
+        var subject = new Proposal.Subject(
+                logged,
+                readsOnly(request),
+                engine.drafts().needed(request.statements()),
+                request.dbTimeout(),
+                request.firmTimeout(),
+                cancellation);
+        return Proposal.of(encoded, request.timeout(), subject);
     }
 }

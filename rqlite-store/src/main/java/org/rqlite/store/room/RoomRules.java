@@ -5,11 +5,13 @@ import java.util.Optional;
 import org.rqlite.api.OverloadedException;
 import org.rqlite.api.Request;
 import org.rqlite.api.RequestTooLargeException;
+import org.rqlite.engine.log.LoggedRequest;
 import org.rqlite.engine.sqlite.SqliteEngine;
+import org.rqlite.store.propose.DraftLoop;
 
 /// Refuses what a voter's disk has no room for, before it is in the log: all members apply what is there, and
 /// would end together, at each restart again. Any thread.
-public final class RoomRules {
+public final class RoomRules implements DraftLoop.Room {
     private static final int COPIES = 2; // of what is written anew: among the temporary files, and in the WAL
     private static final int REQUEST_COPIES = 3; // of a large request: in the log, out of it, and in the WAL
     private static final int REQUEST_BYTES_SMALL = 1 << 20; // the reserve is for these
@@ -34,7 +36,7 @@ public final class RoomRules {
     /// Whether [#check] has to look closer at a request, which may take it a while.
     public boolean concerns(Request request) {
         if (!watch.isScarce()) return false;
-        return engine.statements(request)
+        return engine.statements(request.statements())
                 .anyMatch(statement ->
                         statement.verb().grows() || statement.rebuild().isPresent());
     }
@@ -45,8 +47,9 @@ public final class RoomRules {
     /// @throws RequestTooLargeException if a statement needs more room than a voter has
     public void check(Request request) {
         if (!concerns(request)) return;
-        if (engine.statements(request).anyMatch(statement -> statement.verb().grows())) requireGrowth();
-        engine.statements(request)
+        if (engine.statements(request.statements())
+                .anyMatch(statement -> statement.verb().grows())) requireGrowth();
+        engine.statements(request.statements())
                 .forEach(statement -> statement.rebuild().ifPresent(rebuild -> {
                     var least = least();
                     if (least.isEmpty()) return;
@@ -80,6 +83,29 @@ public final class RoomRules {
             var needed = COPIES * bytes + room.reserveBytes();
             if (room.freeBytes() < needed) throw tooLarge("the load", needed, room);
         }
+    }
+
+    /// A request that adds nothing may use the reserve, which is kept for it. One that adds something has half of the
+    /// reserve at least, because [#check] refuses it once the reserve is touched.
+    @Override
+    public long allowedBytes(LoggedRequest request) {
+        var grows = engine.statements(request.statements())
+                .anyMatch(statement -> statement.verb().grows());
+        var allowed = Long.MAX_VALUE;
+        for (var room : watch.votersOrHere()) {
+            var free = room.freeBytes();
+            var beyondReserve = Math.max(free - room.reserveBytes(), Math.min(free, room.reserveBytes()) / 2);
+            allowed = Math.min(allowed, Math.min(free - MARGIN_BYTES, grows ? beyondReserve : free));
+        }
+        return Math.max(allowed, REQUEST_BYTES_SMALL);
+    }
+
+    @Override
+    public String exceeded(long allowedBytes) {
+        return ("stopped: the request needs more than the %d MB of disk space that a write may take now, and node %s has"
+                        + " the least; check it for a recursion without an end or a join without a condition, split it,"
+                        + " or free disk space")
+                .formatted(allowedBytes >> 20, least().orElseGet(watch::here).node());
     }
 
     private void requireGrowth() {

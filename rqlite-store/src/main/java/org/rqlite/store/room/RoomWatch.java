@@ -78,6 +78,12 @@ public final class RoomWatch {
         return seen.voters;
     }
 
+    /// The same, but this node's own disk until the first look of a new leader. Any thread.
+    List<DiskRoom> votersOrHere() {
+        var voters = seen.voters;
+        return voters.isEmpty() ? List.of(here()) : voters;
+    }
+
     /// The voter for whose sake the database may not grow. Any thread.
     public Optional<DiskRoom> low() {
         return seen.low;

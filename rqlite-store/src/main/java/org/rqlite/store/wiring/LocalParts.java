@@ -2,12 +2,12 @@
 package org.rqlite.store.wiring;
 
 import java.time.Duration;
-import java.time.InstantSource;
 import org.rqlite.store.StoreConfig;
 import org.rqlite.store.backup.LocalBackups;
 import org.rqlite.store.disk.DatabaseFolder;
 import org.rqlite.store.load.LocalLoads;
 import org.rqlite.store.membership.Terms;
+import org.rqlite.store.propose.DraftLoop;
 import org.rqlite.store.read.LeaderQuestion;
 import org.rqlite.store.read.Leadership;
 import org.rqlite.store.read.LinearizableRead;
@@ -32,7 +32,7 @@ record LocalParts(
         LocalDatabase database,
         LocalBackups backups,
         LocalLoads loads) {
-    static LocalParts of(StoreConfig config, StorageParts parts, ConsensusParts consensus, InstantSource clock) {
+    static LocalParts of(StoreConfig config, StorageParts parts, ConsensusParts consensus, Store.Surroundings around) {
         var raft = consensus.raft();
         var book = consensus.book();
         var client = consensus.client();
@@ -53,7 +53,14 @@ record LocalParts(
         var rules = new RoomRules(rooms, engine);
         var budget = config.sqlite().writeBudget();
         var database = new LocalDatabase(raft.proposer(), engine, levels, rules, budget, consensus.counters());
-        var backups = new LocalBackups(raft, engine, parts.folder(), levels, data, clock, consensus.counters());
+        var proposer = raft.proposer();
+        DraftLoop.start(
+                proposer, new DraftLoop.Parts(engine.drafts(), rules, raft::isReadyLeader, budget, around.halt()));
+        raft.watch(() -> {
+            if (raft.commitIndex() > raft.applied().at().index()) proposer.applying(System.nanoTime());
+        });
+        var backups =
+                new LocalBackups(raft, engine, parts.folder(), levels, data, around.clock(), consensus.counters());
         var loads = new LocalLoads(raft, levels, rules, DatabaseFolder.temporary(data), id);
         return new LocalParts(leadership, wait, readIndex, levels, rooms, database, backups, loads);
     }

@@ -42,7 +42,7 @@ record RunningParts(
         var random = new SplittableRandom(around.random().nextLong()); // first: later the proposer owns that generator
         var consensus = ConsensusParts.start(config, parts, around);
         try {
-            var local = LocalParts.of(config, parts, consensus, around.clock());
+            var local = LocalParts.of(config, parts, consensus, around);
             var membership = ClusterMembership.start(new ClusterMembership.Parts(
                     parts.self(),
                     consensus.book(),

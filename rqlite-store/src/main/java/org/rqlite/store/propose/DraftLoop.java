@@ -1,0 +1,132 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.rqlite.store.propose;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import org.rqlite.api.Halt;
+import org.rqlite.api.NotLeaderException;
+import org.rqlite.api.RequestTooLargeException;
+import org.rqlite.api.TransactionFailedException;
+import org.rqlite.engine.log.LoggedRequest;
+import org.rqlite.engine.sqlite.BrokenDatabaseException;
+import org.rqlite.engine.sqlite.Draft;
+import org.rqlite.engine.sqlite.DraftRequest;
+import org.rqlite.engine.sqlite.Drafts;
+import org.rqlite.engine.sqlite.StepBudget;
+
+/// The thread that drafts what the proposer offers, so that no request enters the log before it was seen to end (S16).
+/// It ends when the proposer is closed.
+public final class DraftLoop {
+    static final String NOTHING_WRITTEN = "; nothing was written";
+
+    private static final Duration UNLIMITED = Duration.ofDays(10_000);
+    private static final Duration TEXT_TIME_MIN = Duration.ofMillis(100); // a pause of the process is no timeout
+    private static final Duration TIME_MIN = Duration.ofMinutes(1);
+    // a read that exceeds any limit is out of budget, and is then served by a reader
+    private static final long READ_STEPS = StepBudget.of(Duration.ZERO, Duration.ofMillis(50));
+    private static final Duration READ_TIME = Duration.ofSeconds(1);
+    private static final int BUDGETS = 6; // on a slow machine the steps of a budget take longer than its time
+    private static final long SETTLE_NANOS = Duration.ofMillis(10).toNanos();
+
+    private final Proposer proposer;
+    private final Parts parts;
+
+    /// What drafts need.
+    ///
+    /// @param leads whether this node is the leader and has applied the entries of earlier terms
+    /// @param writeBudget of a request whose client gave no `db_timeout`
+    public record Parts(Drafts drafts, Room room, BooleanSupplier leads, Duration writeBudget, Halt halt) {}
+
+    /// The disk space of the voters.
+    public interface Room {
+        /// The bytes that a request may take on each of them.
+        long allowedBytes(LoggedRequest request);
+
+        /// The error for a request that needs more than it was allowed.
+        String exceeded(long allowedBytes);
+    }
+
+    private DraftLoop(Proposer proposer, Parts parts) {
+        this.proposer = proposer;
+        this.parts = parts;
+    }
+
+    /// Starts the thread.
+    public static void start(Proposer proposer, Parts parts) {
+        Thread.ofPlatform().name("drafter").daemon().start(new DraftLoop(proposer, parts)::work);
+    }
+
+    private void work() {
+        var turn = proposer.draftTurn();
+        try {
+            for (var proposals = turn.await(); !proposals.isEmpty(); proposals = turn.await()) draft(proposals, turn);
+        } catch (RuntimeException | Error e) {
+            var reason = e instanceof BrokenDatabaseException broken ? broken.reason() : Halt.Reason.DEFECT;
+            parts.halt().halt(reason, "cannot draft a write: " + e.getMessage(), e);
+        }
+    }
+
+    private void draft(List<Proposal> proposals, DraftTurn turn) {
+        if (!parts.leads().getAsBoolean()) {
+            turn.refuse(new NotLeaderException());
+            return;
+        }
+        if (!proposer.isSettled()) {
+            LockSupport.parkNanos(SETTLE_NANOS);
+            turn.ended(0, () -> false, 0);
+            return;
+        }
+        var requests = proposals.stream()
+                .takeWhile(one -> one.subject().isPresent())
+                .map(this::limited)
+                .toList();
+        var reads = proposals
+                .getFirst()
+                .subject()
+                .filter(Proposal.Subject::readsOnly)
+                .isPresent();
+        var begun = System.nanoTime();
+        switch (requests.isEmpty()
+                ? new Draft.Ended(1, () -> true)
+                : parts.drafts().run(requests)) {
+            case Draft.Ended(var count, var current) -> turn.ended(count, current, System.nanoTime() - begun);
+            case Draft.OutOfBudget spent -> turn.refuse(new OutOfBudgetException(spent));
+            case Draft.Stopped(var message) -> turn.refuse(new TransactionFailedException(message + NOTHING_WRITTEN));
+            case Draft.OutOfMemory(var message) -> turn.refuse(tooLarge(message, reads));
+            case Draft.OutOfRoom _ ->
+                turn.refuse(tooLarge(parts.room().exceeded(requests.getFirst().roomBytes()), reads));
+        }
+    }
+
+    private static RuntimeException tooLarge(String message, boolean reads) {
+        if (reads) return new OutOfBudgetException(new Draft.OutOfBudget(0, List.of()));
+        return new RequestTooLargeException(message + NOTHING_WRITTEN);
+    }
+
+    private DraftRequest limited(Proposal proposal) {
+        var subject = proposal.subject().orElseThrow();
+        var logged = subject.logged();
+        var stamped = new LoggedRequest(
+                logged.kind(),
+                logged.statements(),
+                logged.transaction(),
+                proposal.request().timeMillis(),
+                proposal.request().seed(),
+                subject.readsOnly() ? Math.min(logged.stepBudget(), READ_STEPS) : logged.stepBudget(),
+                logged.idempotencyKey());
+        var given = subject.dbTimeout();
+        var textTime = given.isZero() ? UNLIMITED : longer(given, TEXT_TIME_MIN);
+        return new DraftRequest(
+                stamped,
+                subject.readsOnly() ? READ_TIME : textTime,
+                longer(longer(given, parts.writeBudget()).multipliedBy(BUDGETS), TIME_MIN),
+                parts.room().allowedBytes(logged),
+                proposal::cancelled);
+    }
+
+    private static Duration longer(Duration one, Duration other) {
+        return one.compareTo(other) > 0 ? one : other;
+    }
+}
