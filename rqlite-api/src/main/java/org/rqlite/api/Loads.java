@@ -34,6 +34,18 @@ public interface Loads {
     /// @throws DatabaseException likewise, each saying what is certain
     Served load(DatabaseSource database, Duration timeout);
 
+    /// The same for a known client. Each part of a text is a [Request] with these values.
+    ///
+    /// @param database the file or text
+    /// @param timeout longest wait for a leader; positive
+    /// @param firmTimeout whether `timeout` also stops a part of a text that is still running
+    /// @param origin who sent it
+    /// @return which entry of the log it was, and which node has taken it
+    /// @throws DatabaseException as [#load(DatabaseSource, Duration)]
+    default Served load(DatabaseSource database, Duration timeout, boolean firmTimeout, Origin origin) {
+        return load(database, timeout);
+    }
+
     /// Runs the SQL text of a database, as `sqlite3`, rqlite and [Backups] write it, adding to what is there.
     ///
     /// Like [Database#run], but the planner's statistics in it are left out and gathered anew: as rows they are

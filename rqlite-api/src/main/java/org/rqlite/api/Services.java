@@ -8,4 +8,22 @@ package org.rqlite.api;
 /// @param loads puts another database in its place
 /// @param cluster knows the peers
 /// @param verification compares the nodes' databases
-public record Services(Database database, Backups backups, Loads loads, Cluster cluster, Verification verification) {}
+/// @param running lists and cancels requests
+public record Services(
+        Database database,
+        Backups backups,
+        Loads loads,
+        Cluster cluster,
+        Verification verification,
+        RunningRequests running) {
+    /// Services that refuse to list or cancel requests.
+    ///
+    /// @param database runs requests
+    /// @param backups copies the database
+    /// @param loads puts another database in its place
+    /// @param cluster knows the peers
+    /// @param verification compares the nodes' databases
+    public Services(Database database, Backups backups, Loads loads, Cluster cluster, Verification verification) {
+        this(database, backups, loads, cluster, verification, new UntrackedRequests());
+    }
+}
