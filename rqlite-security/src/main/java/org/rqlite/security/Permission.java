@@ -36,6 +36,12 @@ public enum Permission {
     /// Each of them lets a learner join.
     public static final Set<Permission> JOINING = Set.of(JOIN, JOIN_READ_ONLY, JOIN_READ_REPLICA);
 
+    /// All of them are needed to list running requests, whose SQL text can contain data.
+    public static final Set<Permission> LISTING = Set.of(STATUS, QUERY);
+
+    /// All of them are needed to cancel a request.
+    public static final Set<Permission> CANCELLING = Set.of(STATUS, EXECUTE);
+
     /// As the credentials file has it, such as `leader-ops`.
     public String word() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');

@@ -18,6 +18,7 @@ import java.util.Optional;
 /// @param snapshots when the log is folded into the database file
 /// @param sqlite limits of the database engine
 /// @param verifyInterval between two comparisons of all members' databases while this node leads; zero for none
+/// @param slowThreshold a request that takes longer is logged; zero for none
 public record StoreConfig(
         Path dataFolder,
         Identity identity,
@@ -28,13 +29,17 @@ public record StoreConfig(
         Raft raft,
         Snapshots snapshots,
         Sqlite sqlite,
-        Duration verifyInterval) {
+        Duration verifyInterval,
+        Duration slowThreshold) {
     private static final Duration VERIFY_INTERVAL = Duration.ofDays(1);
+    private static final Duration SLOW_THRESHOLD = Duration.ofSeconds(1);
 
-    /// Checks the bound.
+    /// Checks the bounds.
     public StoreConfig {
         if (verifyInterval.isNegative())
             throw new IllegalArgumentException("verify-interval must not be negative: " + verifyInterval);
+        if (slowThreshold.isNegative())
+            throw new IllegalArgumentException("db-slow-threshold must not be negative: " + slowThreshold);
     }
 
     /// A node with all settings at their defaults.
@@ -53,7 +58,8 @@ public record StoreConfig(
                 Raft.DEFAULT,
                 Snapshots.DEFAULT,
                 Sqlite.DEFAULT,
-                VERIFY_INTERVAL);
+                VERIFY_INTERVAL,
+                SLOW_THRESHOLD);
     }
 
     /// Who the node is.

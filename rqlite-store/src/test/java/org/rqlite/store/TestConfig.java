@@ -71,6 +71,7 @@ final class TestConfig {
                 raft,
                 snapshots,
                 sqlite,
-                defaults.verifyInterval());
+                defaults.verifyInterval(),
+                defaults.slowThreshold());
     }
 }

@@ -83,7 +83,8 @@ final class LocalNode implements AutoCloseable {
                 plain.raft(),
                 plain.snapshots(),
                 plain.sqlite(),
-                plain.verifyInterval());
+                plain.verifyInterval(),
+                plain.slowThreshold());
         var metrics = new Metrics();
         var variables = new TreeMap<String, DiagnosticSource>(
                 Map.of("cmdline", () -> new Diagnostic.Items(List.of(Diagnostic.of("rqlited")))));

@@ -234,6 +234,7 @@ public final class Validation {
             check(line.whole(name) < 1 || line.whole(name) > QUEUED_MAX, "-" + name + " must be 1 to " + QUEUED_MAX);
         }
         check(line.span("write-queue-timeout").isNegative(), "-write-queue-timeout must not be negative");
+        check(line.span("db-slow-threshold").isNegative(), "-db-slow-threshold must not be negative");
         check(line.whole("db-max-ro-conns") < 0, "-db-max-ro-conns must not be negative");
         for (var name : List.of(
                 "raft-apply-timeout", "db-write-budget", "bootstrap-expect-timeout", "cluster-connect-timeout")) {

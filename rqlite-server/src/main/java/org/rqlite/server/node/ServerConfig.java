@@ -34,6 +34,7 @@ import org.rqlite.store.StoreConfig;
 /// @param backups where the settings of automatic backup and restore are
 /// @param sqlite limits of the database engine
 /// @param verifyInterval between two comparisons of all nodes' databases; zero for none
+/// @param slowThreshold a request that takes longer is logged; zero for none
 public record ServerConfig(
         Path dataFolder,
         Optional<String> nodeId,
@@ -47,7 +48,8 @@ public record ServerConfig(
         StoreConfig.Snapshots snapshots,
         BackupFiles backups,
         StoreConfig.Sqlite sqlite,
-        Duration verifyInterval) {
+        Duration verifyInterval,
+        Duration slowThreshold) {
     // what rqlite's library takes for 0
     private static final Duration SNAPSHOT_INTERVAL_UNSET = Duration.ofMinutes(2);
 
@@ -71,7 +73,8 @@ public record ServerConfig(
                 snapshots(line),
                 backups(line),
                 sqlite(line),
-                line.span("verify-interval"));
+                line.span("verify-interval"),
+                line.span("db-slow-threshold"));
     }
 
     /// Opens the discovery mode that a command line asks for, without using the network.
@@ -127,7 +130,8 @@ public record ServerConfig(
                 raft,
                 snapshots,
                 sqlite,
-                verifyInterval);
+                verifyInterval,
+                slowThreshold);
     }
 
     private static HttpConfig.Queue queue(CommandLine line) {

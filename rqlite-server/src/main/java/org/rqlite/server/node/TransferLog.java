@@ -8,6 +8,7 @@ import java.util.function.Function;
 import org.rqlite.api.BackupSink;
 import org.rqlite.api.DatabaseSource;
 import org.rqlite.api.Loads;
+import org.rqlite.api.Origin;
 import org.rqlite.api.Request;
 import org.rqlite.api.ResultSink;
 import org.rqlite.api.Served;
@@ -30,12 +31,18 @@ record TransferLog(Loads loads) implements Loads {
                 }),
                 new TransferLog(services.loads()),
                 services.cluster(),
-                services.verification());
+                services.verification(),
+                services.running());
     }
 
     @Override
     public Served load(DatabaseSource database, Duration timeout) {
         return tell("load", bytes -> loads.load(counting(bytes, database), timeout));
+    }
+
+    @Override
+    public Served load(DatabaseSource database, Duration timeout, boolean firmTimeout, Origin origin) {
+        return tell("load", bytes -> loads.load(counting(bytes, database), timeout, firmTimeout, origin));
     }
 
     @Override

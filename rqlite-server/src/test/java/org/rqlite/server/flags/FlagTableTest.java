@@ -26,7 +26,8 @@ class FlagTableTest {
             cdc-config otlp-endpoint otlp-interval otlp-insecure otlp-no-verify otlp-ca-cert otlp-cert otlp-key
             cpu-profile mem-profile trace-profile tls1011 http-no-verify node-encrypt join-source-ip expvar pprof on-disk
             on-disk-path on-disk-startup raft-timeout raft-no-freelist-sync compression-size compression-batch
-            check log-format db-write-budget disk-reserve verify-interval join-password-file node-tls-mode""".split("\\s+")).sorted().toList();
+            check log-format db-write-budget disk-reserve verify-interval join-password-file node-tls-mode
+            db-slow-threshold""".split("\\s+")).sorted().toList();
 
     @Test
     void knowsEveryFlagOfRqlite() {

@@ -86,6 +86,7 @@ class ValidationTest {
                 "-write-queue-capacity 1000001 | -write-queue-capacity must be 1 to 1000000",
                 "-write-queue-batch-size -1 | -write-queue-batch-size must be 1 to 1000000",
                 "-write-queue-timeout -1ms | -write-queue-timeout must not be negative",
+                "-db-slow-threshold -1ms | -db-slow-threshold must not be negative",
                 "-http-allow-origin ü | -http-allow-origin must be printable ASCII",
                 "-db-write-budget 0s | -db-write-budget must be greater than 0"
             })

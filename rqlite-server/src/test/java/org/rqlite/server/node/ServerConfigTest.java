@@ -51,7 +51,8 @@ public class ServerConfigTest {
                         StoreConfig.Snapshots.DEFAULT,
                         new BackupFiles("", ""),
                         StoreConfig.Sqlite.DEFAULT,
-                        Duration.ofDays(1)));
+                        Duration.ofDays(1),
+                        Duration.ofSeconds(1)));
         assertThat(ServerConfig.log(parse("data"))).isEqualTo(LogConfig.DEFAULT);
     }
 
@@ -64,6 +65,7 @@ public class ServerConfigTest {
                         + " -join ja:5,http://jb:6 -join-attempts 7 -join-interval 8s -bootstrap-expect 9 -bootstrap-expect-timeout 10s"
                         + " -cluster-connect-timeout 11s -raft-shutdown-stepdown=false -raft-cluster-remove-shutdown"
                         + " -write-queue-capacity 12 -write-queue-batch-size 13 -write-queue-timeout 14ms -write-queue-tx"
+                        + " -db-slow-threshold 250ms"
                         + " -db-max-ro-conns 1 -db-write-budget 2m -disk-reserve 12 -verify-interval 3h -raft-log-level DEBUG -log-format json /data");
 
         var config = ServerConfig.of(line);
@@ -98,7 +100,8 @@ public class ServerConfigTest {
                                 StoreConfig.Sqlite.DEFAULT.mmap(),
                                 Duration.ofMinutes(2),
                                 12),
-                        Duration.ofHours(3)));
+                        Duration.ofHours(3),
+                        Duration.ofMillis(250)));
         assertThat(config.http())
                 .isEqualTo(HttpConfig.of("h", 1, "ha:2")
                         .withAllowOrigin("http://page")
@@ -114,7 +117,8 @@ public class ServerConfigTest {
                         config.raft(),
                         config.snapshots(),
                         config.sqlite(),
-                        Duration.ofHours(3)));
+                        Duration.ofHours(3),
+                        Duration.ofMillis(250)));
         assertThat(ServerConfig.log(line)).isEqualTo(new LogConfig(LogFormat.JSON, RaftLogLevel.DEBUG));
     }
 

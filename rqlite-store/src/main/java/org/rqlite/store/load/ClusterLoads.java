@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import org.rqlite.api.Database;
 import org.rqlite.api.DatabaseSource;
 import org.rqlite.api.Loads;
+import org.rqlite.api.Origin;
 import org.rqlite.api.Request;
 import org.rqlite.api.ResultSink;
 import org.rqlite.api.Served;
@@ -37,11 +38,16 @@ public final class ClusterLoads implements Loads {
 
     @Override
     public Served load(DatabaseSource database, Duration timeout) {
+        return load(database, timeout, false, Origin.UNKNOWN);
+    }
+
+    @Override
+    public Served load(DatabaseSource database, Duration timeout, boolean firmTimeout, Origin origin) {
         forwarding.requireLeader(timeout);
         return here.with(
                 database,
                 file -> forwarding.run(file, timeout, here::load),
-                file -> new TextLoad(this, timeout).run(file));
+                file -> new TextLoad(this, timeout, firmTimeout, origin).run(file));
     }
 
     @Override
@@ -57,8 +63,16 @@ public final class ClusterLoads implements Loads {
             statements.add(Statement.of("ROLLBACK"));
             statements.add(Statement.of(String.join(";", now.get().pragmas())));
         }
-        var loadable =
-                new Request(text.kind(), statements, text.transaction(), text.read(), text.dbTimeout(), text.timeout());
+        var loadable = new Request(
+                text.kind(),
+                statements,
+                text.transaction(),
+                text.read(),
+                text.dbTimeout(),
+                text.timeout(),
+                false,
+                text.firmTimeout(),
+                text.origin());
         return database.run(
                 loadable, new FirstResults(results, text.statements().size()));
     }

@@ -11,6 +11,7 @@ import org.rqlite.api.Column;
 import org.rqlite.api.DatabaseException;
 import org.rqlite.api.InvalidDatabaseException;
 import org.rqlite.api.Loads;
+import org.rqlite.api.Origin;
 import org.rqlite.api.ReadPolicy;
 import org.rqlite.api.RefusedException;
 import org.rqlite.api.Request;
@@ -28,12 +29,18 @@ final class TextLoad {
 
     private final Loads loads;
     private final Duration timeout;
+    private final boolean firmTimeout;
+    private final Origin origin;
 
     /// @param loads runs each part
     /// @param timeout longest wait for a leader, for each part
-    TextLoad(Loads loads, Duration timeout) {
+    /// @param firmTimeout whether `timeout` also stops a part that is still running
+    /// @param origin who sent the text
+    TextLoad(Loads loads, Duration timeout, boolean firmTimeout, Origin origin) {
         this.loads = loads;
         this.timeout = timeout;
+        this.firmTimeout = firmTimeout;
+        this.origin = origin;
     }
 
     /// Runs a text. What may not be loaded is found before anything is run.
@@ -70,7 +77,10 @@ final class TextLoad {
                     !unchecked,
                     ReadPolicy.DEFAULT,
                     Duration.ZERO,
-                    timeout);
+                    timeout,
+                    false,
+                    firmTimeout,
+                    origin);
             var served = loads.load(request, outcome);
             if (outcome.fault.isEmpty()) return served;
         } catch (DatabaseException e) {

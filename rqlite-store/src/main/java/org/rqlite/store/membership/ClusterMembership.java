@@ -288,8 +288,12 @@ public final class ClusterMembership implements Formation, AutoCloseable {
             case Question.Found(var message) -> Optional.of(found(from, message));
             case Question.Remove remove -> Optional.of(removals.answer(from, remove));
             case Question.StepDown stepDown -> Optional.of(removals.answer(stepDown));
-            case Question.Meta _, Question.Term _, Question.ReadIndex _, Question.Room _, Question.OfVerification _ ->
-                Optional.empty();
+            case Question.Meta _,
+                    Question.Term _,
+                    Question.ReadIndex _,
+                    Question.Room _,
+                    Question.OfVerification _,
+                    Question.OfRunning _ -> Optional.empty();
         };
     }
 

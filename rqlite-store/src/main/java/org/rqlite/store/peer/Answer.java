@@ -3,6 +3,7 @@ package org.rqlite.store.peer;
 
 import java.util.List;
 import java.util.Optional;
+import org.rqlite.api.RunningRequests;
 import org.rqlite.api.Verification;
 import org.rqlite.engine.log.ReplicatedRecord.Member;
 import org.rqlite.engine.sqlite.ContentPiece;
@@ -69,6 +70,17 @@ public sealed interface Answer {
     ///
     /// @param report of the leader
     record Verified(Verification.Report report) implements Answer {}
+
+    /// The requests that are running or waiting on the node.
+    ///
+    /// @param listing small enough for one message
+    record Running(RunningRequests.Listing listing) implements Answer {}
+
+    /// What became of a [Question.Cancel].
+    ///
+    /// @param found whether the node has the request
+    /// @param forwardedTo id of the node to which it has forwarded it, which must be asked too; else empty
+    record Cancelled(boolean found, String forwardedTo) implements Answer {}
 
     /// What the founding has to say.
     ///

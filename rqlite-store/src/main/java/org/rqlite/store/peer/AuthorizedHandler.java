@@ -55,9 +55,9 @@ record AuthorizedHandler(PeerHandler node, Authorizer authorizer, Caller caller,
     }
 
     @Override
-    public Served run(Greeting from, Request request, ResultSink results) {
+    public Served run(Greeting from, Request request, ResultSink results, RequestHandle handle) {
         require(allows(from, request.kind()));
-        return node.run(from, request, results);
+        return node.run(from, request, results, handle);
     }
 
     @Override
@@ -88,7 +88,7 @@ record AuthorizedHandler(PeerHandler node, Authorizer authorizer, Caller caller,
         return node.snapshot(from);
     }
 
-    /// Those of which a question needs one; none if it needs no user.
+    /// Those of which a question needs one, or all if it is about running requests; none if it needs no user.
     static Set<Permission> permissions(Question question) {
         return switch (question) {
             case Question.Join(var voter) -> voter ? Set.of(Permission.JOIN) : Permission.JOINING;
@@ -99,6 +99,8 @@ record AuthorizedHandler(PeerHandler node, Authorizer authorizer, Caller caller,
             // who may begin a comparison may wait for its end
             case Question.Verify(var anew) ->
                 anew ? Set.of(Permission.SNAPSHOT) : Set.of(Permission.SNAPSHOT, Permission.STATUS);
+            case Question.Running _ -> Permission.LISTING;
+            case Question.Cancel _ -> Permission.CANCELLING;
             case Question.Found _,
                     Question.Consent _,
                     Question.Hello _,
@@ -114,7 +116,8 @@ record AuthorizedHandler(PeerHandler node, Authorizer authorizer, Caller caller,
     private Optional<Answer> refusal(Greeting from, Question question) {
         var needed = permissions(question);
         try {
-            if (needed.isEmpty() || changesNoMember(from, question) || allowsAny(needed)) return Optional.empty();
+            if (needed.isEmpty() || changesNoMember(from, question) || allows(question, needed))
+                return Optional.empty();
         } catch (OverloadedException e) {
             return Optional.of(new Answer.Refused(String.valueOf(e.getMessage())));
         }
@@ -140,6 +143,11 @@ record AuthorizedHandler(PeerHandler node, Authorizer authorizer, Caller caller,
             case REQUEST ->
                 allows(granted -> granted.contains(Permission.EXECUTE) && granted.contains(Permission.QUERY));
         };
+    }
+
+    private boolean allows(Question question, Set<Permission> needed) {
+        if (question instanceof Question.OfRunning) return allows(granted -> granted.containsAll(needed));
+        return allowsAny(needed);
     }
 
     private boolean allows(Predicate<Set<Permission>> suffices) {

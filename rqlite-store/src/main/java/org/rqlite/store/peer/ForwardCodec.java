@@ -4,6 +4,7 @@ package org.rqlite.store.peer;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import org.rqlite.api.ConsistencyLevel;
+import org.rqlite.api.Origin;
 import org.rqlite.api.ReadPolicy;
 import org.rqlite.api.Request;
 import org.rqlite.engine.log.ByteReader;
@@ -11,20 +12,39 @@ import org.rqlite.engine.log.ByteWriter;
 import org.rqlite.engine.log.EntryFormatException;
 import org.rqlite.engine.log.StatementCodec;
 
-/// The bytes of a request that one node forwards to another: kind, flags, read policy, times, statements.
+/// The bytes of a request that one node forwards to another: kind, flags, number, origin, read policy, times,
+/// statements.
+///
+/// The flags `FIRM` and `TRACKED`, with the number and the origin, exist from feature level 4. Earlier releases refuse
+/// them.
 final class ForwardCodec {
     private static final int TRANSACTION = 1;
     private static final int STRICT = 2;
     private static final int QUALIFIED = 4;
+    private static final int FIRM = 8;
+    private static final int TRACKED = 16;
 
     private ForwardCodec() {}
 
     static byte[] encode(Request request) {
+        return encode(request, 0);
+    }
+
+    /// @param number under which the sender lists the request as running; 0 for none
+    static byte[] encode(Request request, long number) {
+        var tracked = number != 0 || !request.origin().equals(Origin.UNKNOWN);
         var out = new ByteWriter(sizeGuess(request));
         out.put(tag(request.kind()));
         out.put((request.transaction() ? TRANSACTION : 0)
                 | (request.read().strict() ? STRICT : 0)
-                | (request.qualified() ? QUALIFIED : 0));
+                | (request.qualified() ? QUALIFIED : 0)
+                | (request.firmTimeout() ? FIRM : 0)
+                | (tracked ? TRACKED : 0));
+        if (tracked) {
+            out.putVar(number);
+            out.putText(request.origin().user());
+            out.putText(request.origin().client());
+        }
         out.put(tag(request.read().level()));
         putTime(out, request.read().freshness());
         putTime(out, request.read().linearizableTimeout());
@@ -39,8 +59,13 @@ final class ForwardCodec {
         var in = new ByteReader(ByteBuffer.wrap(bytes));
         var kind = kind(in.get());
         var flags = in.get();
-        if ((flags & ~(TRANSACTION | STRICT | QUALIFIED)) != 0)
+        if ((flags & ~(TRANSACTION | STRICT | QUALIFIED | FIRM | TRACKED)) != 0)
             throw new EntryFormatException("unknown flags: " + flags);
+        var origin = Origin.UNKNOWN;
+        if ((flags & TRACKED) != 0) {
+            var _ = in.getVar(); // the number
+            origin = new Origin(in.getText(), in.getText());
+        }
         var level = level(in.get());
         var freshness = getTime(in);
         var linearizableTimeout = getPositiveTime(in);
@@ -50,7 +75,17 @@ final class ForwardCodec {
         in.end();
         var read = new ReadPolicy(level, freshness, (flags & STRICT) != 0, linearizableTimeout);
         var transaction = (flags & TRANSACTION) != 0;
-        return new Request(kind, statements, transaction, read, dbTimeout, timeout, (flags & QUALIFIED) != 0);
+        var qualified = (flags & QUALIFIED) != 0;
+        var firm = (flags & FIRM) != 0;
+        return new Request(kind, statements, transaction, read, dbTimeout, timeout, qualified, firm, origin);
+    }
+
+    /// The number under which the sender lists a request as running, or 0.
+    ///
+    /// @param bytes that [#decode] has accepted
+    static long number(byte[] bytes) {
+        if ((bytes[1] & TRACKED) == 0) return 0;
+        return new ByteReader(ByteBuffer.wrap(bytes, 2, bytes.length - 2)).getVar();
     }
 
     private static void putTime(ByteWriter out, Duration time) {
@@ -72,7 +107,7 @@ final class ForwardCodec {
     }
 
     // numbers of our own: the order of an enum's constants is no format
-    private static int tag(Request.Kind kind) {
+    static int tag(Request.Kind kind) {
         return switch (kind) {
             case EXECUTE -> 1;
             case QUERY -> 2;
@@ -80,7 +115,7 @@ final class ForwardCodec {
         };
     }
 
-    private static Request.Kind kind(int tag) {
+    static Request.Kind kind(int tag) {
         return switch (tag) {
             case 1 -> Request.Kind.EXECUTE;
             case 2 -> Request.Kind.QUERY;
@@ -111,7 +146,7 @@ final class ForwardCodec {
     }
 
     private static int sizeGuess(Request request) {
-        var size = 64L;
+        var size = 128L;
         for (var statement : request.statements()) {
             size += statement.sql().length() + 8L + 16L * statement.parameters().size();
         }

@@ -19,6 +19,16 @@ public interface Forwarded {
     /// @return the same object in each call; cancelled when the other node no longer waits
     Cancellation cancellation();
 
+    /// The number under which the other node lists the request as running.
+    ///
+    /// @return 0 if it did not send one
+    long senderNumber();
+
+    /// Sets what runs when the request ends, before the other node hears of that. Call it before serving the request.
+    ///
+    /// @param action must not block
+    void whenEnded(Runnable action);
+
     /// Takes the results. What does not fit into a message blocks until the other node takes it.
     ///
     /// @return throws [org.rqlite.api.SinkClosedException] if the other node does not take it

@@ -30,6 +30,8 @@ final class Incoming extends ClientCall.Listener<byte[]> implements AutoCloseabl
         }
 
         record End(Status status, Metadata trailers) implements Event {}
+
+        record Expired() implements Event {}
     }
 
     private final String address;
@@ -37,7 +39,7 @@ final class Incoming extends ClientCall.Listener<byte[]> implements AutoCloseabl
     private final SentTracer tracer;
     private final Outgoing outgoing;
     private final LinkedBlockingQueue<Event> events = new LinkedBlockingQueue<>(); // of AHEAD + 1: no more is asked for
-    private boolean complete; // whether all of the message was given to gRPC
+    private volatile boolean complete; // whether all of the message was given to gRPC
     private boolean ended;
 
     private Incoming(String address, ClientCall<byte[], byte[]> call, SentTracer tracer, PeerLimits limits) {
@@ -133,6 +135,7 @@ final class Incoming extends ClientCall.Listener<byte[]> implements AutoCloseabl
                     if (!status.isOk()) throw Failure.of(address, status, trailers, isSent());
                     yield Optional.empty();
                 }
+                case Event.Expired _ -> throw expired();
                 case null -> throw stopped("no answer in time");
             };
         } catch (InterruptedException _) {
@@ -141,14 +144,29 @@ final class Incoming extends ClientCall.Listener<byte[]> implements AutoCloseabl
         }
     }
 
+    /// Ends the caller's wait before the call's own deadline. Any thread.
+    void expire() {
+        events.add(new Event.Expired());
+        outgoing.end();
+    }
+
+    /// Whether the message was sent is certain only once the call has ended.
+    private PeerException expired() throws InterruptedException {
+        close();
+        var event = events.poll(GRACE.toNanos(), TimeUnit.NANOSECONDS);
+        while (event instanceof Event.Piece) event = events.poll(GRACE.toNanos(), TimeUnit.NANOSECONDS);
+        ended = true;
+        return stopped("no answer in time");
+    }
+
     /// What is certain when the caller itself ends the call.
     PeerException stopped(String why) {
         var kind = isSent() ? PeerException.Kind.UNKNOWN_FATE : PeerException.Kind.TIMEOUT;
         return new PeerException(kind, address + ": " + why);
     }
 
-    /// The other side starts only when it has the whole message.
-    private boolean isSent() {
+    /// The other side starts only when it has the whole message. Any thread.
+    boolean isSent() {
         return complete && tracer.sent();
     }
 

@@ -35,6 +35,8 @@ final class MessageCodec {
     private static final int VERIFY = 12;
     private static final int PIECE = 13;
     private static final int DIFFERS = 14;
+    private static final int RUNNING = 15;
+    private static final int CANCEL = 16;
 
     // answers
     private static final int META_IS = 1;
@@ -48,6 +50,8 @@ final class MessageCodec {
     private static final int ROOM_IS = 9;
     private static final int PIECE_IS = 10;
     private static final int VERIFIED = 11;
+    private static final int RUNNING_ARE = 12;
+    private static final int CANCELLED = 13;
 
     private MessageCodec() {}
 
@@ -68,6 +72,8 @@ final class MessageCodec {
                     out.putRun(right.toArray());
                     out.putText(source);
                 });
+            case Question.Running _ -> message(RUNNING, _ -> {});
+            case Question.Cancel(var id) -> message(CANCEL, out -> out.putText(id));
             case Question.Found(var step) -> message(FOUND, out -> FoundingCodec.put(out, step));
             case Question.Remove(var nodeId) -> message(REMOVE, out -> out.putText(nodeId));
             case Question.StepDown(var successor) ->
@@ -97,6 +103,8 @@ final class MessageCodec {
             case REMOVE -> new Question.Remove(in.getText());
             case STEP_DOWN -> new Question.StepDown(in.getFlag() ? Optional.of(in.getText()) : Optional.empty());
             case CONSENT -> new Question.Consent(in.getSigned(), in.getFlag());
+            case RUNNING -> new Question.Running();
+            case CANCEL -> new Question.Cancel(in.getText());
             case ROOM -> new Question.Room();
             case VERIFY -> new Question.Verify(in.getFlag());
             case PIECE -> new Question.Piece(in.getSigned());
@@ -134,6 +142,12 @@ final class MessageCodec {
                 });
             case Answer.PieceIs(var piece) -> message(PIECE_IS, out -> VerificationCodec.put(out, piece));
             case Answer.Verified(var report) -> message(VERIFIED, out -> VerificationCodec.put(out, report));
+            case Answer.Running(var listing) -> message(RUNNING_ARE, out -> ListingCodec.put(out, listing));
+            case Answer.Cancelled(var found, var forwardedTo) ->
+                message(CANCELLED, out -> {
+                    out.putFlag(found);
+                    out.putText(forwardedTo);
+                });
             case Answer.Founding(var reply) ->
                 message(FOUNDING, out -> {
                     out.putFlag(reply.isPresent());
@@ -157,6 +171,8 @@ final class MessageCodec {
             case ROOM_IS -> new Answer.RoomIs(in.getSigned(), in.getSigned());
             case PIECE_IS -> new Answer.PieceIs(VerificationCodec.getPiece(in));
             case VERIFIED -> new Answer.Verified(VerificationCodec.getReport(in));
+            case RUNNING_ARE -> new Answer.Running(ListingCodec.get(in));
+            case CANCELLED -> new Answer.Cancelled(in.getFlag(), in.getText());
             case FOUNDING ->
                 new Answer.Founding(in.getFlag() ? Optional.of(FoundingCodec.getReply(in)) : Optional.empty());
             default -> throw new EntryFormatException("no kind of answer: " + kind);

@@ -5,6 +5,7 @@ import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.Status;
@@ -30,6 +31,7 @@ final class PeerCall extends ServerCall.Listener<byte[]> implements RunningCall 
     private final int bytesMax;
     private final Work work;
     private final Outgoing outgoing;
+    private final CompletableFuture<Boolean> cancelled = new CompletableFuture<>();
     private final List<byte[]> gathered = new ArrayList<>(1); // listener's thread, then the worker
     private int size; // of what was gathered, taken from the allowance; likewise
     private Optional<Metadata> head = Optional.of(new Metadata()); // not sent yet; worker
@@ -77,7 +79,7 @@ final class PeerCall extends ServerCall.Listener<byte[]> implements RunningCall 
 
     @Override
     public void onCancel() {
-        outgoing.end();
+        stop();
         if (!given) allowance.received(size);
         given = true;
     }
@@ -85,6 +87,14 @@ final class PeerCall extends ServerCall.Listener<byte[]> implements RunningCall 
     @Override
     public void stop() {
         outgoing.end();
+        cancelled.complete(true);
+    }
+
+    /// Runs an action as soon as no answer can be sent any more, which may be at once.
+    ///
+    /// @param action must not block
+    void whenCancelled(Runnable action) {
+        var _ = cancelled.thenRun(action);
     }
 
     /// Sets the head of the answer, which goes with the first piece.

@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.apache.ratis.thirdparty.io.grpc.CallOptions;
@@ -139,31 +140,42 @@ public final class PeerClient implements AutoCloseable {
     /// @throws org.rqlite.api.DatabaseException as the node told; same kind, same text
     /// @throws org.rqlite.api.SinkClosedException if `results` threw it
     public Served forward(String address, Request request, ResultSink results, Duration timeout) throws PeerException {
-        var message = ForwardCodec.encode(request);
+        return forward(address, new Outbound(request, 0, timeout, () -> false), results);
+    }
+
+    /// The same, with a wait that can be extended to [PeerLimits#forwardTimeMax]. If the wait ends early, by an
+    /// interrupt for example, the other node cancels the request.
+    ///
+    /// @param address `host:port`
+    /// @param outbound the request and how long to wait for it
+    /// @param results takes the results, on the calling thread
+    /// @return as the node told
+    /// @throws PeerException if the node did not answer; see [PeerException.Kind] for what is certain
+    public Served forward(String address, Outbound outbound, ResultSink results) throws PeerException {
+        var message = ForwardCodec.encode(outbound.request(), outbound.number());
         if (message.length > limits.requestBytesMax()) {
             throw new RequestTooLargeException("request of %d bytes, at most %d can be forwarded to the leader"
                     .formatted(message.length, limits.requestBytesMax()));
         }
-        var longest = shorter(timeout, limits.forwardTimeMax());
         try {
-            if (message.length <= limits.frameBytesMax()) return forwardOnStream(address, message, results, longest);
-            return stream(address, Wire.FORWARD, message, results, longest);
+            if (message.length <= limits.frameBytesMax()) return forwardOnStream(address, message, results, outbound);
+            return stream(address, Wire.FORWARD, message, results, outbound);
         } catch (EntryFormatException e) {
             throw new PeerException(Kind.UNKNOWN_FATE, address + ": the answer is damaged: " + e.getMessage());
         }
     }
 
-    private Served forwardOnStream(String address, byte[] message, ResultSink results, Duration longest)
+    private Served forwardOnStream(String address, byte[] message, ResultSink results, Outbound outbound)
             throws PeerException {
         var stream = streams.to(address, client());
         var frame = new Sent(Frame.RUN, message);
-        stream.send(frame, longest);
+        stream.send(frame, shorter(outbound.timeout(), limits.forwardTimeMax()), outbound.extended());
         return switch (await(address, stream, frame)) {
             case Reply.Results whole ->
                 new ResultAssembly(results)
                         .add(whole.events())
                         .orElseThrow(() -> new EntryFormatException("results without an end"));
-            case Reply.Large(var number) -> fetch(address, stream, number, results, longest);
+            case Reply.Large(var number) -> fetch(address, stream, number, results, outbound);
             case Reply other -> throw noResults(address, other);
         };
     }
@@ -178,15 +190,18 @@ public final class PeerClient implements AutoCloseable {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             stream.giveUp(frame, "interrupted");
+            var _ = frame.reply().thenAccept(reply -> {
+                if (reply instanceof Reply.Large(var number)) stream.drop(number); // it came at the same moment
+            });
             throw new PeerException(Kind.UNKNOWN_FATE, address + ": interrupted while waiting for an answer");
         }
     }
 
     /// The request was run: whatever becomes of its results, it may have had its effect.
-    private Served fetch(String address, PeerStream stream, long number, ResultSink results, Duration longest)
+    private Served fetch(String address, PeerStream stream, long number, ResultSink results, Outbound outbound)
             throws PeerException {
         try {
-            return stream(address, Wire.FETCH, new Fetch(stream.id(), number).encode(), results, longest);
+            return stream(address, Wire.FETCH, new Fetch(stream.id(), number).encode(), results, outbound);
         } catch (PeerException e) {
             stream.drop(number);
             throw new PeerException(Kind.UNKNOWN_FATE, String.valueOf(e.getMessage()));
@@ -210,9 +225,14 @@ public final class PeerClient implements AutoCloseable {
             MethodDescriptor<byte[], byte[]> method,
             byte[] message,
             ResultSink results,
-            Duration longest)
+            Outbound outbound)
             throws PeerException {
-        try (var incoming = Incoming.start(address, channels.to(address), method, headers(), longest, limits)) {
+        var longest = limits.forwardTimeMax();
+        var incoming = Incoming.start(address, channels.to(address), method, headers(), longest, limits);
+        BooleanSupplier extended =
+                () -> incoming.isSent() && outbound.extended().getAsBoolean();
+        var deadline = streams.deadlines().in(outbound.timeout(), extended, incoming::expire);
+        try (incoming) {
             incoming.send(message, limits.pieceBytes());
             var assembly = new ResultAssembly(results);
             while (true) {
@@ -225,6 +245,8 @@ public final class PeerClient implements AutoCloseable {
                     if (assembly.isEnded()) incoming.done();
                 }
             }
+        } finally {
+            deadline.lift();
         }
     }
 

@@ -42,9 +42,10 @@ public interface PeerHandler {
     /// @param from who forwards it
     /// @param request as its client sent it
     /// @param results takes the results; blocks while the other node does not read
+    /// @param handle identifies and stops it
     /// @return as [org.rqlite.api.Database#run]
     /// @throws org.rqlite.api.DatabaseException as [org.rqlite.api.Database#run]
-    Served run(Greeting from, Request request, ResultSink results);
+    Served run(Greeting from, Request request, ResultSink results, RequestHandle handle);
 
     /// Answers a question without blocking, if it needs no waiting; others may be answered by a thread that is
     /// started for them.

@@ -17,6 +17,7 @@ import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.jspecify.annotations.Nullable;
 import org.rqlite.api.DatabaseException;
+import org.rqlite.engine.sqlite.Cancellation;
 import org.rqlite.security.Caller;
 import org.rqlite.security.PeerSecurity;
 import org.rqlite.store.tls.TlsPort;
@@ -67,6 +68,8 @@ public final class PeerService implements AutoCloseable {
                 .addTransportFilter(allowance)
                 .maxConcurrentCallsPerConnection(limits.callsPerConnectionMax())
                 .maxInboundMetadataSize(METADATA_BYTES_MAX)
+                // ends the requests of a node that vanished without closing its connection
+                .keepAliveTime(limits.keepAlive().toMillis(), TimeUnit.MILLISECONDS)
                 // half of what nodes do, for clocks are not alike
                 .permitKeepAliveTime(limits.keepAlive().toMillis() / 2, TimeUnit.MILLISECONDS)
                 .permitKeepAliveWithoutCalls(true)
@@ -100,8 +103,10 @@ public final class PeerService implements AutoCloseable {
             if (refusal.isPresent()) return refusal;
             var request = ForwardCodec.decode(message);
             var results = new ResultPieces(limits.pieceBytes(), out::send);
+            var handle = new RequestHandle(ForwardCodec.number(message), new Cancellation());
+            out.whenCancelled(() -> handle.cancellation().cancel(Cancellation.CLIENT_GONE));
             try {
-                results.served(handler(call, headers).run(from, request, results));
+                results.served(handler(call, headers).run(from, request, results, handle));
             } catch (DatabaseException e) {
                 results.drop();
                 results.fault(e);

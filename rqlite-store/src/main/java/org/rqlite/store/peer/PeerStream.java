@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import org.apache.ratis.thirdparty.io.grpc.CallOptions;
 import org.apache.ratis.thirdparty.io.grpc.ClientCall;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
@@ -37,6 +38,7 @@ final class PeerStream extends ClientCall.Listener<byte[]> {
     static final int LETTERS_MAX = 512; // in one message
     static final int WAITING_MAX = 4096;
     static final long WAITING_BYTES_MAX = 64L << 20;
+    private static final Duration USE_MAX = Duration.ofMinutes(5); // leaves the last frame most of the call's time
     private static final int AHEAD = 4; // messages that may have arrived before they are read
 
     private final String address;
@@ -73,12 +75,12 @@ final class PeerStream extends ClientCall.Listener<byte[]> {
         this.channel = channel;
         this.call = call;
         this.deadlines = deadlines;
-        this.retireNanos = System.nanoTime() + longest.toNanos() / 2;
+        this.retireNanos = System.nanoTime() + Math.min(longest.toNanos() / 2, USE_MAX.toNanos());
     }
 
     /// Calls a node; the stream may be used at once.
     ///
-    /// @param longest time of the call; half of it is used, so that no frame meets its end
+    /// @param longest time of the call; it takes frames for half of that, and for five minutes at most
     /// @param caller in whose name all its frames go
     static PeerStream open(
             String address,
@@ -131,6 +133,13 @@ final class PeerStream extends ClientCall.Listener<byte[]> {
     ///     `UNKNOWN_FATE`
     /// @param timeout longest wait for the reply
     void send(Sent frame, Duration timeout) {
+        send(frame, timeout, () -> false);
+    }
+
+    /// The same, with a wait that can be extended until the stream ends.
+    ///
+    /// @param extended whether to go on waiting after `timeout` for the reply to a frame that was sent
+    void send(Sent frame, Duration timeout, BooleanSupplier extended) {
         boolean free;
         lock.lock();
         try {
@@ -152,7 +161,18 @@ final class PeerStream extends ClientCall.Listener<byte[]> {
             lock.unlock();
         }
         if (free) sendWaiting();
-        if (!frame.reply().isDone()) frame.endsBy(deadlines.in(timeout, () -> giveUp(frame, "no answer in time")));
+        if (frame.reply().isDone()) return;
+        frame.endsBy(deadlines.in(
+                timeout, () -> isSent(frame) && extended.getAsBoolean(), () -> giveUp(frame, "no answer in time")));
+    }
+
+    private boolean isSent(Sent frame) {
+        lock.lock();
+        try {
+            return sent.containsKey(frame.number());
+        } finally {
+            lock.unlock();
+        }
     }
 
     /// Waits no longer for a reply.
@@ -312,7 +332,8 @@ final class PeerStream extends ClientCall.Listener<byte[]> {
             lock.lock();
             try {
                 if (sending || over != null) return;
-                if (retired && waiting.isEmpty()) {
+                // a request without a reply may yet have to be dropped
+                if (retired && waiting.isEmpty() && sent.isEmpty()) {
                     sending = true; // for ever: nothing follows
                     message = new byte[0];
                 } else {

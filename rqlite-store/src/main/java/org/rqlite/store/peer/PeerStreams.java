@@ -58,6 +58,11 @@ final class PeerStreams implements AutoCloseable {
         }
     }
 
+    /// Ends the waits of the streams, and those of other calls.
+    Deadlines deadlines() {
+        return deadlines;
+    }
+
     private static void end(PeerStream stream) {
         if (stream.stands()) stream.retire();
         else stream.cancel("there is no connection");

@@ -73,6 +73,17 @@ public sealed interface Question {
     /// @param source node-to-node address of a node that holds it
     record Differs(long index, Bytes right, String source) implements OfVerification {}
 
+    /// What concerns running requests. Known from feature level 4.
+    sealed interface OfRunning extends Question {}
+
+    /// Which requests are running or waiting? Answered by [Answer.Running].
+    record Running() implements OfRunning {}
+
+    /// Cancel a request. Answered by [Answer.Cancelled].
+    ///
+    /// @param id as [Answer.Running] has it
+    record Cancel(String id) implements OfRunning {}
+
     /// A step of a founding, or an unasked reply of one. Answered by [Answer.Founding].
     ///
     /// @param message what is asked or told

@@ -18,6 +18,7 @@ import org.rqlite.engine.sqlite.Cancellation;
 /// the other node is told to fetch them, by a call of its own that holds their producer back (I9).
 final class ServedRequest implements Forwarded {
     private final long number;
+    private final long senderNumber;
     private final int size;
     private final Request request;
     private final ServedStream stream;
@@ -27,6 +28,7 @@ final class ServedRequest implements Forwarded {
     private final CompletableFuture<Boolean> fetched = new CompletableFuture<>(); // all was handed over, or not
     private final Cancellation cancellation = new Cancellation();
     private final AtomicBoolean over = new AtomicBoolean();
+    private volatile Runnable ended = () -> {};
     private boolean last; // the end is being written; whoever serves
     private boolean large; // likewise
     private byte @Nullable [] whole; // what may be all; likewise
@@ -36,6 +38,7 @@ final class ServedRequest implements Forwarded {
         this.number = frame.number();
         this.size = frame.request().length;
         this.request = ForwardCodec.decode(frame.request());
+        this.senderNumber = ForwardCodec.number(frame.request());
         this.stream = stream;
         this.limits = limits;
         this.pieces = new ResultPieces(limits.pieceBytes() / 2, this::put);
@@ -58,6 +61,16 @@ final class ServedRequest implements Forwarded {
     @Override
     public Cancellation cancellation() {
         return cancellation;
+    }
+
+    @Override
+    public long senderNumber() {
+        return senderNumber;
+    }
+
+    @Override
+    public void whenEnded(Runnable action) {
+        ended = action;
     }
 
     @Override
@@ -92,6 +105,7 @@ final class ServedRequest implements Forwarded {
             }
         }
         if (!over.compareAndSet(false, true)) return;
+        ended.run();
         fetched.complete(false);
         if (why instanceof SinkClosedException || why instanceof DatabaseException) {
             stream.end(this, Reply.broken(number));
@@ -103,6 +117,7 @@ final class ServedRequest implements Forwarded {
 
     private void end() {
         if (!over.compareAndSet(false, true)) return;
+        ended.run();
         fetched.complete(true);
         var all = whole;
         if (large || all == null) stream.end(this);
@@ -120,6 +135,7 @@ final class ServedRequest implements Forwarded {
     /// @throws SinkClosedException if it gave up, or they are being fetched already
     void fetchedBy(PeerCall call) {
         if (!fetching.complete(call)) throw new SinkClosedException("no such results");
+        call.whenCancelled(this::drop); // the next row may be a long time coming
         try {
             if (!fetched.get()) throw new SinkClosedException("the results were cut off");
         } catch (ExecutionException e) {

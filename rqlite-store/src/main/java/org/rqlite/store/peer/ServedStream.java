@@ -40,6 +40,7 @@ final class ServedStream extends ServerCall.Listener<byte[]> {
     private final ArrayDeque<byte[]> messages = new ArrayDeque<>(1); // guarded by lock: as many as are asked for
     private final ArrayDeque<byte[]> replies = new ArrayDeque<>(); // guarded by lock: one a frame at most
     private volatile boolean ending; // no more frames come
+    private volatile boolean cancelled; // the other node has gone
     private boolean closed; // by whoever works
 
     /// @param id that is never used again
@@ -108,6 +109,7 @@ final class ServedStream extends ServerCall.Listener<byte[]> {
     public void onCancel() {
         gone.run();
         ending = true;
+        cancelled = true;
         outgoing.end();
         open.values().forEach(ServedRequest::drop);
     }
@@ -222,6 +224,7 @@ final class ServedStream extends ServerCall.Listener<byte[]> {
                 }
             }
         }
+        if (cancelled) open.values().forEach(ServedRequest::drop); // onCancel may not have seen these
         if (!requests.isEmpty()) run(requests);
         reply(Reply.taken());
         call.request(1);

@@ -95,7 +95,8 @@ public record Refounding(Path dataFolder, Optional<String> nodeId, boolean forei
                 usual.raft(),
                 usual.snapshots(),
                 usual.sqlite(),
-                usual.verifyInterval());
+                usual.verifyInterval(),
+                usual.slowThreshold());
         try (var store = Store.open(config, halt, InstantSource.system(), new SecureRandom())) {
             store.formation().foundAlone();
             store.services().loads().boot(sink -> copy(database, sink));

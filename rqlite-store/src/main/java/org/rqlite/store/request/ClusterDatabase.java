@@ -5,7 +5,6 @@ import org.rqlite.api.Database;
 import org.rqlite.api.Request;
 import org.rqlite.api.ResultSink;
 import org.rqlite.api.Served;
-import org.rqlite.engine.sqlite.Cancellation;
 import org.rqlite.store.read.ReadLevels;
 
 /// The database of a cluster as each of its nodes offers it: what needs the leader goes there, all else is served
@@ -14,23 +13,30 @@ public final class ClusterDatabase implements Database {
     private final LocalDatabase here;
     private final ReadLevels levels;
     private final Forwarding forwarding;
+    private final RequestRegistry registry;
 
-    public ClusterDatabase(LocalDatabase here, ReadLevels levels, Forwarding forwarding) {
+    public ClusterDatabase(LocalDatabase here, ReadLevels levels, Forwarding forwarding, RequestRegistry registry) {
         this.here = here;
         this.levels = levels;
         this.forwarding = forwarding;
+        this.registry = registry;
     }
 
     @Override
     public Served run(Request request, ResultSink results) {
+        return registry.run(request, tracked -> run(tracked, results));
+    }
+
+    private Served run(TrackedRequest tracked, ResultSink results) {
+        var request = tracked.request();
+        var cancellation = tracked.cancellation();
         here.check(request);
-        var cancellation = new Cancellation();
         if (!here.readsOnly(request))
-            return forwarding.run(request, false, (rest, sink) -> here.log(rest, sink, cancellation), results);
+            return forwarding.run(tracked, false, (rest, sink) -> here.log(rest, sink, cancellation), results);
         return switch (levels.levelHere(request.read())) {
             case NONE, LINEARIZABLE -> here.read(request, results, cancellation);
             case WEAK, STRONG, AUTO ->
-                forwarding.run(request, true, (rest, sink) -> here.read(rest, sink, cancellation), results);
+                forwarding.run(tracked, true, (rest, sink) -> here.read(rest, sink, cancellation), results);
         };
     }
 }

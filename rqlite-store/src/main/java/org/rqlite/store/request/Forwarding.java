@@ -3,16 +3,19 @@ package org.rqlite.store.request;
 
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.function.IntSupplier;
 import org.rqlite.api.CommitUnknownException;
 import org.rqlite.api.DatabaseException;
 import org.rqlite.api.LeaderNotFoundException;
 import org.rqlite.api.NotLeaderException;
 import org.rqlite.api.NotReadyException;
+import org.rqlite.api.Origin;
 import org.rqlite.api.OverloadedException;
 import org.rqlite.api.Peer;
 import org.rqlite.api.Request;
 import org.rqlite.api.ResultSink;
 import org.rqlite.api.Served;
+import org.rqlite.store.peer.Outbound;
 import org.rqlite.store.peer.PeerClient;
 import org.rqlite.store.peer.PeerException;
 
@@ -21,6 +24,9 @@ import org.rqlite.store.peer.PeerException;
 /// A request that certainly did nothing yet may go to the next leader; one whose fate is unknown is never sent
 /// again unless it only reads (S9).
 public final class Forwarding {
+    /// The feature level from which nodes tell each other of origins, firm timeouts and running requests.
+    static final int TRACKING_LEVEL = 4;
+
     private static final System.Logger LOG = System.getLogger(Forwarding.class.getName());
     private static final Duration GRACE = Duration.ofMillis(500); // so that the leader's own word on a timeout arrives
     private static final Duration READ_MAX = Duration.ofHours(1); // a connection whose other end dies is noticed before
@@ -28,16 +34,19 @@ public final class Forwarding {
     private final LeaderSearch search;
     private final PeerClient client;
     private final ForwardCounters counters;
+    private final IntSupplier featureLevel;
 
     /// Serves requests of one node.
     ///
     /// @param search finds the leader
     /// @param client reaches the leader
     /// @param counters of what is forwarded
-    public Forwarding(LeaderSearch search, PeerClient client, ForwardCounters counters) {
+    /// @param featureLevel of the cluster
+    public Forwarding(LeaderSearch search, PeerClient client, ForwardCounters counters, IntSupplier featureLevel) {
         this.search = search;
         this.client = client;
         this.counters = counters;
+        this.featureLevel = featureLevel;
     }
 
     /// Runs a request on this node.
@@ -55,7 +64,7 @@ public final class Forwarding {
 
     /// Serves a request at the leader, wherever that is.
     ///
-    /// @param request let pass by the gate
+    /// @param tracked a request that the gate has let pass
     /// @param repeatable whether it only reads
     /// @param here how this node serves it if it leads
     /// @param results takes the results
@@ -63,27 +72,48 @@ public final class Forwarding {
     /// @throws LeaderNotFoundException if no leader was found in time; nothing was done
     /// @throws CommitUnknownException if the leader went silent after it had got the request
     /// @throws DatabaseException as the leader said
-    public Served run(Request request, boolean repeatable, Here here, ResultSink results) {
+    Served run(TrackedRequest tracked, boolean repeatable, Here here, ResultSink results) {
         var start = System.nanoTime();
+        var request = tracked.request();
         var watched = new WatchedSink(results);
         return search.run(
                 request.timeout(),
                 watched::isUsed,
                 () -> {
+                    tracked.requireNotCancelled();
                     watched.from("");
-                    return here.run(less(request, System.nanoTime() - start), watched);
+                    return here.run(less(request, start, request.firmTimeout(), request.origin()), watched);
                 },
-                leader -> forward(leader, less(request, System.nanoTime() - start), repeatable, watched));
+                leader -> {
+                    // set before the check: whoever cancels the request is either seen here or sees where it goes
+                    tracked.forwardedTo(leader.id());
+                    try {
+                        tracked.requireNotCancelled();
+                        return forward(leader, outbound(tracked, start, repeatable, leader), repeatable, watched);
+                    } finally {
+                        tracked.forwardedTo("");
+                    }
+                });
     }
 
-    private Served forward(Peer leader, Request request, boolean repeatable, WatchedSink results) {
-        var longest = repeatable ? READ_MAX : request.timeout().plus(GRACE);
+    /// The leader answers a long write after its timeout, so the wait goes on while this node follows that leader.
+    private Outbound outbound(TrackedRequest tracked, long startNanos, boolean repeatable, Peer leader) {
+        var given = tracked.request();
+        var tracking = featureLevel.getAsInt() >= TRACKING_LEVEL;
+        var request = tracking
+                ? less(given, startNanos, given.firmTimeout(), given.origin())
+                : less(given, startNanos, false, Origin.UNKNOWN);
+        var timeout = repeatable ? READ_MAX : request.timeout().plus(GRACE);
+        return new Outbound(request, tracking ? tracked.number() : 0, timeout, () -> search.follows(leader));
+    }
+
+    private Served forward(Peer leader, Outbound outbound, boolean repeatable, WatchedSink results) {
+        var request = outbound.request();
         results.from(leader.raftAddress());
         counters.sent(request.kind());
         var begun = System.nanoTime();
         try {
-            var served = client.forward(leader.raftAddress(), request, results, longest)
-                    .by(leader.raftAddress());
+            var served = client.forward(leader.raftAddress(), outbound, results).by(leader.raftAddress());
             counters.answered(System.nanoTime() - begun);
             return served;
         } catch (PeerException e) {
@@ -105,8 +135,8 @@ public final class Forwarding {
                 "the leader did not answer, the request may have been carried out: " + e.getMessage());
     }
 
-    private static Request less(Request request, long elapsedNanos) {
-        var left = Math.max(1_000_000, request.timeout().toNanos() - elapsedNanos);
+    private static Request less(Request request, long startNanos, boolean firmTimeout, Origin origin) {
+        var left = Math.max(1_000_000, request.timeout().toNanos() - (System.nanoTime() - startNanos));
         return new Request(
                 request.kind(),
                 request.statements(),
@@ -115,7 +145,7 @@ public final class Forwarding {
                 request.dbTimeout(),
                 Duration.ofNanos(left),
                 request.qualified(),
-                request.firmTimeout(),
-                request.origin());
+                firmTimeout,
+                origin);
     }
 }

@@ -62,6 +62,11 @@ public final class LeaderSearch {
         }
     }
 
+    /// Whether this node still follows a leader. Does not block.
+    boolean follows(Peer leader) {
+        return leadership.other().filter(now -> now.id().equals(leader.id())).isPresent();
+    }
+
     private <T> T attempt(Supplier<T> here, Function<Peer, T> there, Optional<Peer> named) {
         return switch (leadership.role()) {
             case READY -> here.get();

@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 
 /// Ends waits whose time is over, all on one thread, up to a few milliseconds late.
 ///
@@ -17,6 +18,7 @@ import java.util.concurrent.locks.LockSupport;
 public final class Deadlines implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(Deadlines.class.getName());
     private static final Duration STEP = Duration.ofMillis(10);
+    private static final Duration EXTENSION = Duration.ofMillis(100);
 
     private final Set<Deadline> open = ConcurrentHashMap.newKeySet(); // as many as there are waits
     private final Thread thread;
@@ -39,10 +41,12 @@ public final class Deadlines implements AutoCloseable {
 
     /// One wait's end.
     public final class Deadline {
-        private final long atNanos;
+        private final BooleanSupplier extended;
         private final Runnable expire;
+        private long atNanos; // once it is open, only the thread of the deadlines uses it
 
-        private Deadline(long atNanos, Runnable expire) {
+        private Deadline(long atNanos, BooleanSupplier extended, Runnable expire) {
+            this.extended = extended;
             this.atNanos = atNanos;
             this.expire = expire;
         }
@@ -56,9 +60,10 @@ public final class Deadlines implements AutoCloseable {
             return nowNanos - atNanos >= 0;
         }
 
-        /// Once, unless it was lifted.
+        /// Expires once, unless it was lifted or is extended.
         private void come() {
-            if (open.remove(this)) expire.run();
+            if (!closed && extended.getAsBoolean()) atNanos = System.nanoTime() + EXTENSION.toNanos();
+            else if (open.remove(this)) expire.run();
         }
     }
 
@@ -68,8 +73,18 @@ public final class Deadlines implements AutoCloseable {
     /// @param expire what is to be done then, quickly; at once if this is closed
     /// @return to be lifted when the wait is over
     public Deadline in(Duration in, Runnable expire) {
+        return in(in, () -> false, expire);
+    }
+
+    /// Sets a deadline that is put off while a condition holds.
+    ///
+    /// @param in from now; a century at most counts
+    /// @param extended tested when that time has passed, and then ten times a second; must not block
+    /// @param expire what is to be done once the condition is false, quickly; at once if this is closed
+    /// @return to be lifted when the wait is over
+    public Deadline in(Duration in, BooleanSupplier extended, Runnable expire) {
         var nanos = in.compareTo(Duration.ofDays(36_500)) > 0 ? Duration.ofDays(36_500) : in;
-        var deadline = new Deadline(System.nanoTime() + nanos.toNanos(), expire);
+        var deadline = new Deadline(System.nanoTime() + nanos.toNanos(), extended, expire);
         open.add(deadline);
         if (resting) LockSupport.unpark(thread);
         if (closed) deadline.come();

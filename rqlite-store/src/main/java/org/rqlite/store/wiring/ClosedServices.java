@@ -18,6 +18,7 @@ import org.rqlite.api.Peer;
 import org.rqlite.api.Readiness;
 import org.rqlite.api.Request;
 import org.rqlite.api.ResultSink;
+import org.rqlite.api.RunningRequests;
 import org.rqlite.api.Served;
 import org.rqlite.api.Services;
 import org.rqlite.api.SnapshotResult;
@@ -27,9 +28,10 @@ import org.rqlite.api.Verification;
 ///
 /// @param self this node, as far as known before its folder is read
 /// @param opening what the opening waits for; empty if nothing is to be said
-record ClosedServices(Peer self, Supplier<String> opening) implements Database, Backups, Loads, Cluster, Verification {
+record ClosedServices(Peer self, Supplier<String> opening)
+        implements Database, Backups, Loads, Cluster, Verification, RunningRequests {
     Services services() {
-        return new Services(this, this, this, this, this);
+        return new Services(this, this, this, this, this, this);
     }
 
     @Override
@@ -104,6 +106,21 @@ record ClosedServices(Peer self, Supplier<String> opening) implements Database, 
 
     @Override
     public Optional<Report> last() {
+        throw new NotOpenException();
+    }
+
+    @Override
+    public Listing here() {
+        throw new NotOpenException();
+    }
+
+    @Override
+    public Listing atLeader(Duration timeout) {
+        throw new NotOpenException();
+    }
+
+    @Override
+    public boolean cancel(String id, Duration timeout) {
         throw new NotOpenException();
     }
 }

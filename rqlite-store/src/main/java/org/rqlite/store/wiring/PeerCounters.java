@@ -27,6 +27,7 @@ final class PeerCounters {
     private final Counter readIndexes;
     private final Counter rooms;
     private final Counter verifications;
+    private final Counter running;
     private final Counter snapshots;
     private final Counter backups;
     private final Counter loads;
@@ -47,6 +48,7 @@ final class PeerCounters {
         readIndexes = metrics.counter(kind("read_index"));
         rooms = metrics.counter(kind("room"));
         verifications = metrics.counter(kind("verification"));
+        running = metrics.counter(kind("running"));
         snapshots = metrics.counter(kind("snapshot"));
         backups = metrics.counter(kind("backup").inRqlite("cluster.num_backup_req"));
         loads = metrics.counter(kind("load").inRqlite("cluster.num_load_req"));
@@ -79,6 +81,7 @@ final class PeerCounters {
             case Question.ReadIndex _ -> readIndexes;
             case Question.Room _ -> rooms;
             case Question.OfVerification _ -> verifications;
+            case Question.OfRunning _ -> running;
         };
         counter.increment();
     }

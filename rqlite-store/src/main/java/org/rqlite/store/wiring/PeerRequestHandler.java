@@ -19,7 +19,6 @@ import org.rqlite.api.Request;
 import org.rqlite.api.ResultSink;
 import org.rqlite.api.Served;
 import org.rqlite.engine.log.ReplicatedRecord.Member;
-import org.rqlite.engine.sqlite.Cancellation;
 import org.rqlite.store.disk.DatabaseFolder;
 import org.rqlite.store.disk.HeldSnapshot;
 import org.rqlite.store.membership.AddressBook;
@@ -30,7 +29,9 @@ import org.rqlite.store.peer.Forwarded;
 import org.rqlite.store.peer.Greeting;
 import org.rqlite.store.peer.PeerHandler;
 import org.rqlite.store.peer.Question;
+import org.rqlite.store.peer.RequestHandle;
 import org.rqlite.store.raft.RaftNode;
+import org.rqlite.store.request.RequestRegistry;
 import org.rqlite.store.verify.Verifier;
 
 /// Answers other nodes. The port is open before the store is: until then it says so.
@@ -56,7 +57,8 @@ final class PeerRequestHandler implements PeerHandler {
             DatabaseFolder folder,
             LocalParts local,
             ClusterMembership membership,
-            Verifier verifier) {}
+            Verifier verifier,
+            RequestRegistry registry) {}
 
     /// From now on questions are answered.
     void open(Open parts) {
@@ -98,15 +100,26 @@ final class PeerRequestHandler implements PeerHandler {
     }
 
     @Override
-    public Served run(Greeting from, Request request, ResultSink results) {
+    public Served run(Greeting from, Request request, ResultSink results, RequestHandle handle) {
         counters.asked(request.kind());
-        return opened().database().run(request, results, new Cancellation());
+        var now = opened();
+        var ended = now.registry().add(from, request, handle);
+        try {
+            return now.local().database().run(request, results, handle.cancellation());
+        } finally {
+            ended.run();
+        }
     }
 
     @Override
     public void run(Greeting from, List<Forwarded> requests) {
         for (var forwarded : requests) counters.asked(forwarded.request().kind());
-        opened().database().start(requests);
+        var now = opened();
+        for (var forwarded : requests) {
+            var handle = new RequestHandle(forwarded.senderNumber(), forwarded.cancellation());
+            forwarded.whenEnded(now.registry().add(from, forwarded.request(), handle));
+        }
+        now.local().database().start(requests);
     }
 
     @Override
@@ -132,13 +145,13 @@ final class PeerRequestHandler implements PeerHandler {
     @Override
     public void backup(Greeting from, Backup backup, BackupSink sink) {
         counters.askedForBackup();
-        opened().backups().backUp(backup, sink);
+        opened().local().backups().backUp(backup, sink);
     }
 
     @Override
     public Served load(Greeting from, DatabaseSource database) {
         counters.askedForLoad();
-        var loads = opened().loads();
+        var loads = opened().local().loads();
         loads.requireLeader(); // before a large file is taken in vain
         return loads.with(database, loads::load);
     }
@@ -152,10 +165,10 @@ final class PeerRequestHandler implements PeerHandler {
         return now.folder().hold().take();
     }
 
-    private LocalParts opened() {
+    private Open opened() {
         var now = open;
         if (now == null) throw new NotOpenException();
-        return now.local();
+        return now;
     }
 
     private Answer ofTheLog(Open now, Greeting from, Question question) {
@@ -175,6 +188,7 @@ final class PeerRequestHandler implements PeerHandler {
                 yield new Answer.RoomIs(here.freeBytes(), here.reserveBytes());
             }
             case Question.OfVerification about -> now.verifier().answer(about);
+            case Question.OfRunning about -> now.registry().answer(about);
             case Question.Join _,
                     Question.Notify _,
                     Question.Consent _,

@@ -3,6 +3,7 @@ package org.rqlite.store.wiring;
 
 import java.io.IOException;
 import java.util.SplittableRandom;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.rqlite.api.Readiness;
 import org.rqlite.api.Services;
@@ -15,9 +16,12 @@ import org.rqlite.store.membership.ClusterMembership;
 import org.rqlite.store.membership.ClusterView;
 import org.rqlite.store.read.ReadLevels;
 import org.rqlite.store.request.ClusterDatabase;
+import org.rqlite.store.request.ClusterRequests;
 import org.rqlite.store.request.ForwardCounters;
 import org.rqlite.store.request.Forwarding;
 import org.rqlite.store.request.LeaderSearch;
+import org.rqlite.store.request.RequestRegistry;
+import org.rqlite.store.request.SlowLog;
 import org.rqlite.store.room.SortGuard;
 import org.rqlite.store.status.DatabaseProbe;
 import org.rqlite.store.verify.Verifier;
@@ -76,7 +80,13 @@ record RunningParts(
         var self = parts.self();
         var forwards = new ForwardCounters(around.metrics());
         var search = new LeaderSearch(local.leadership(), local.leaderWait());
-        var database = new ClusterDatabase(local.database(), local.levels(), new Forwarding(search, client, forwards));
+        IntSupplier level = () ->
+                raft.applied().record().map(ReplicatedRecord::featureLevel).orElse(0);
+        var slowLog = new SlowLog(config.slowThreshold());
+        var registry = new RequestRegistry(self.greeting(), slowLog);
+        var running = new ClusterRequests(registry, local.leadership(), book::addressOf, client, level);
+        var forwarding = new Forwarding(search, client, forwards, level);
+        var database = new ClusterDatabase(local.database(), local.levels(), forwarding, registry);
         var backups = new BackupForwarding(local.backups(), search, client, forwards);
         var loads = new ClusterLoads(
                 local.loads(),
@@ -87,27 +97,37 @@ record RunningParts(
         Supplier<Readiness> readiness = () -> readiness(local.levels(), parts);
         var cluster = new ClusterView(
                 raft, membership, client, book, self, version, readiness, local.leaderWait(), consensus.counters());
-        var counters = new VerifyCounters(around.metrics());
-        var verifier = new Verifier(
-                new Verifier.Parts(
-                        self,
-                        raft,
-                        membership,
-                        book,
-                        client,
-                        consensus.pieces(),
-                        parts.folder(),
-                        counters,
-                        around.halt()),
-                config.verifyInterval());
-
-        consensus.handler().open(new PeerRequestHandler.Open(raft, book, parts.folder(), local, membership, verifier));
+        var verifier = verifier(config, parts, around, consensus, membership);
+        consensus
+                .handler()
+                .open(new PeerRequestHandler.Open(raft, book, parts.folder(), local, membership, verifier, registry));
         raft.watch(membership::look);
         raft.watch(local.rooms()::look);
         raft.watch(new SortGuard(local.rooms(), parts.engine())::look);
         raft.watch(verifier::look);
-        var services = new Services(database, backups, loads, cluster, verifier);
+        raft.watch(() -> slowLog.look(System.nanoTime()));
+        var services = new Services(database, backups, loads, cluster, verifier, running);
         return new RunningParts(consensus, local, membership, cluster, verifier, services);
+    }
+
+    private static Verifier verifier(
+            StoreConfig config,
+            StorageParts parts,
+            Store.Surroundings around,
+            ConsensusParts consensus,
+            ClusterMembership membership) {
+        return new Verifier(
+                new Verifier.Parts(
+                        parts.self(),
+                        consensus.raft(),
+                        membership,
+                        consensus.book(),
+                        consensus.client(),
+                        consensus.pieces(),
+                        parts.folder(),
+                        new VerifyCounters(around.metrics()),
+                        around.halt()),
+                config.verifyInterval());
     }
 
     private static Readiness readiness(ReadLevels levels, StorageParts parts) {

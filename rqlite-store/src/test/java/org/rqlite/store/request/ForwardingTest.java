@@ -35,6 +35,7 @@ import org.rqlite.api.Served;
 import org.rqlite.api.Statement;
 import org.rqlite.api.TransactionFailedException;
 import org.rqlite.api.metrics.Metrics;
+import org.rqlite.engine.sqlite.Cancellation;
 import org.rqlite.store.peer.PeerClient;
 import org.rqlite.store.peer.PlainClients;
 import org.rqlite.store.read.Leadership;
@@ -67,7 +68,7 @@ class ForwardingTest {
         var leadership = new SetLeadership();
         leadership.role = Role.READY;
 
-        var served = forwarding(leadership, WAIT).run(write(), false, (_, _) -> new Served(4), results);
+        var served = forwarding(leadership, WAIT).run(tracked(write()), false, (_, _) -> new Served(4), results);
 
         assertThat(served).isEqualTo(new Served(4));
         assertThat(results.sources).isEmpty();
@@ -76,7 +77,7 @@ class ForwardingTest {
     @Test
     void anotherNodesRequestsAreServedByTheLeaderWhoseAddressIsTold() throws IOException {
         try (var leader = new OtherNode()) {
-            var served = forwarding(SetLeadership.of(leader), WAIT).run(write(), false, NEVER, results);
+            var served = forwarding(SetLeadership.of(leader), WAIT).run(tracked(write()), false, NEVER, results);
 
             assertThat(served).isEqualTo(new Served(9, Optional.of(leader.peer().raftAddress())));
             assertThat(results.executed).hasValue(1);
@@ -91,7 +92,8 @@ class ForwardingTest {
                 throw new TransactionFailedException("FOREIGN KEY constraint failed");
             };
 
-            assertThatThrownBy(() -> forwarding(SetLeadership.of(leader), WAIT).run(write(), false, NEVER, results))
+            assertThatThrownBy(() ->
+                            forwarding(SetLeadership.of(leader), WAIT).run(tracked(write()), false, NEVER, results))
                     .isInstanceOf(TransactionFailedException.class)
                     .hasMessage("FOREIGN KEY constraint failed");
             assertThat(leader.runs).hasValue(1);
@@ -103,7 +105,7 @@ class ForwardingTest {
     void i9WithoutALeaderTheWaitIsBounded() {
         var start = System.nanoTime();
 
-        assertThatThrownBy(() -> forwarding(new SetLeadership(), SHORT).run(write(), false, NEVER, results))
+        assertThatThrownBy(() -> forwarding(new SetLeadership(), SHORT).run(tracked(write()), false, NEVER, results))
                 .isInstanceOf(LeaderNotFoundException.class);
 
         assertThat(Duration.ofNanos(System.nanoTime() - start)).isBetween(SHORT, Duration.ofSeconds(4));
@@ -116,8 +118,8 @@ class ForwardingTest {
         var hasty = new Request(
                 Request.Kind.EXECUTE, List.of(), false, ReadPolicy.DEFAULT, Duration.ZERO, Duration.ofMillis(100));
 
-        assertThatThrownBy(() ->
-                        forwarding(new SetLeadership(), Duration.ofMinutes(1)).run(hasty, false, NEVER, results))
+        assertThatThrownBy(() -> forwarding(new SetLeadership(), Duration.ofMinutes(1))
+                        .run(tracked(hasty), false, NEVER, results))
                 .isInstanceOf(LeaderNotFoundException.class);
 
         assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(4));
@@ -130,7 +132,7 @@ class ForwardingTest {
             CompletableFuture.delayedExecutor(200, TimeUnit.MILLISECONDS)
                     .execute(() -> leadership.other = Optional.of(leader.peer()));
 
-            var served = forwarding(leadership, WAIT).run(write(), false, NEVER, results);
+            var served = forwarding(leadership, WAIT).run(tracked(write()), false, NEVER, results);
 
             assertThat(served.raftIndex()).isEqualTo(9);
         }
@@ -142,7 +144,7 @@ class ForwardingTest {
         leadership.role = Role.LEADING;
         CompletableFuture.delayedExecutor(200, TimeUnit.MILLISECONDS).execute(() -> leadership.role = Role.READY);
 
-        var served = forwarding(leadership, WAIT).run(write(), false, (_, _) -> new Served(3), results);
+        var served = forwarding(leadership, WAIT).run(tracked(write()), false, (_, _) -> new Served(3), results);
 
         assertThat(served).isEqualTo(new Served(3));
     }
@@ -152,7 +154,7 @@ class ForwardingTest {
         var leadership = new SetLeadership();
         leadership.role = Role.LEADING;
 
-        assertThatThrownBy(() -> forwarding(leadership, SHORT).run(write(), false, NEVER, results))
+        assertThatThrownBy(() -> forwarding(leadership, SHORT).run(tracked(write()), false, NEVER, results))
                 .isInstanceOf(NotReadyException.class);
     }
 
@@ -164,7 +166,7 @@ class ForwardingTest {
                 throw new NotLeaderException(newer.peer());
             };
 
-            var served = forwarding(SetLeadership.of(old), WAIT).run(write(), false, NEVER, results);
+            var served = forwarding(SetLeadership.of(old), WAIT).run(tracked(write()), false, NEVER, results);
 
             assertThat(served.servedBy()).contains(newer.peer().raftAddress());
             assertThat(old.runs).hasValue(1);
@@ -186,7 +188,7 @@ class ForwardingTest {
             };
 
             var served = forwarding(leadership, Duration.ofSeconds(20))
-                    .run(write(), false, (_, _) -> new Served(3), results);
+                    .run(tracked(write()), false, (_, _) -> new Served(3), results);
 
             assertThat(served).isEqualTo(new Served(3));
             assertThat(one.runs).hasValue(3);
@@ -202,7 +204,7 @@ class ForwardingTest {
 
             var served = forwarding(leadership, WAIT)
                     .run(
-                            write(),
+                            tracked(write()),
                             false,
                             (_, _) -> {
                                 leadership.role = Role.FOLLOWING;
@@ -222,7 +224,7 @@ class ForwardingTest {
             var leader = new OtherNode();
             var leadership = SetLeadership.of(leader);
             leader.runner = blocking(begun, end);
-            var call = inBackground(() -> forwarding(leadership, WAIT).run(write(), false, NEVER, results));
+            var call = inBackground(() -> forwarding(leadership, WAIT).run(tracked(write()), false, NEVER, results));
             assertThat(begun.await(20, TimeUnit.SECONDS)).isTrue();
 
             leadership.other = Optional.of(next.peer());
@@ -245,7 +247,7 @@ class ForwardingTest {
             var leadership = SetLeadership.of(leader);
             leader.runner = blocking(begun, end);
             var call = inBackground(
-                    () -> forwarding(leadership, Duration.ofSeconds(20)).run(write(), true, NEVER, results));
+                    () -> forwarding(leadership, Duration.ofSeconds(20)).run(tracked(write()), true, NEVER, results));
             assertThat(begun.await(20, TimeUnit.SECONDS)).isTrue();
 
             leadership.other = Optional.of(next.peer());
@@ -268,7 +270,7 @@ class ForwardingTest {
                 sink.columns(List.of(new Column("x".repeat(100_000), "")));
                 return blocking(begun, end).run(request, sink);
             };
-            var call = inBackground(() -> forwarding(leadership, WAIT).run(write(), true, NEVER, results));
+            var call = inBackground(() -> forwarding(leadership, WAIT).run(tracked(write()), true, NEVER, results));
             assertThat(begun.await(20, TimeUnit.SECONDS)).isTrue();
             assertThat(results.begun.await(20, TimeUnit.SECONDS)).isTrue();
 
@@ -289,7 +291,7 @@ class ForwardingTest {
             CompletableFuture.delayedExecutor(300, TimeUnit.MILLISECONDS)
                     .execute(() -> leadership.other = Optional.of(next.peer()));
 
-            var served = forwarding(leadership, WAIT).run(write(), false, NEVER, results);
+            var served = forwarding(leadership, WAIT).run(tracked(write()), false, NEVER, results);
 
             assertThat(served.servedBy()).contains(next.peer().raftAddress());
         }
@@ -309,9 +311,12 @@ class ForwardingTest {
                                 0),
                         org.rqlite.store.peer.PeerLimits.DEFAULT)) {
             var forwarding = new Forwarding(
-                    new LeaderSearch(SetLeadership.of(leader), SHORT), stranger, new ForwardCounters(new Metrics()));
+                    new LeaderSearch(SetLeadership.of(leader), SHORT),
+                    stranger,
+                    new ForwardCounters(new Metrics()),
+                    () -> Forwarding.TRACKING_LEVEL);
 
-            assertThatThrownBy(() -> forwarding.run(write(), false, NEVER, results))
+            assertThatThrownBy(() -> forwarding.run(tracked(write()), false, NEVER, results))
                     .isInstanceOf(LeaderNotFoundException.class);
             assertThat(leader.runs).hasValue(0);
         }
@@ -333,7 +338,7 @@ class ForwardingTest {
                         .execute(() -> leadership.other = Optional.of(leader.peer()));
             };
 
-            forwarding(leadership, WAIT).run(write(), false, NEVER, results);
+            forwarding(leadership, WAIT).run(tracked(write()), false, NEVER, results);
 
             assertThat(arrived.get().timeout()).isBetween(Duration.ofSeconds(1), Duration.ofMillis(19_800));
             assertThat(arrived.get().statements()).isEqualTo(write().statements());
@@ -347,17 +352,26 @@ class ForwardingTest {
                 throw new OverloadedException("too many requests wait for the log");
             };
 
-            assertThatThrownBy(() -> forwarding(SetLeadership.of(leader), WAIT).run(write(), false, NEVER, results))
+            assertThatThrownBy(() ->
+                            forwarding(SetLeadership.of(leader), WAIT).run(tracked(write()), false, NEVER, results))
                     .isInstanceOf(OverloadedException.class)
                     .hasMessage("too many requests wait for the log");
         }
     }
 
     private Forwarding forwarding(Leadership leadership, Duration wait) {
-        return new Forwarding(new LeaderSearch(leadership, wait), client, new ForwardCounters(new Metrics()));
+        return new Forwarding(
+                new LeaderSearch(leadership, wait),
+                client,
+                new ForwardCounters(new Metrics()),
+                () -> Forwarding.TRACKING_LEVEL);
     }
 
-    private static Forwarding.Here blocking(CountDownLatch begun, CountDownLatch end) {
+    static TrackedRequest tracked(Request request) {
+        return new TrackedRequest(OtherNode.greeting("self"), 7, request, new Cancellation(), 0);
+    }
+
+    static Forwarding.Here blocking(CountDownLatch begun, CountDownLatch end) {
         return (_, _) -> {
             begun.countDown();
             try {
@@ -369,7 +383,7 @@ class ForwardingTest {
         };
     }
 
-    private static CompletableFuture<Served> inBackground(java.util.function.Supplier<Served> call) {
+    static CompletableFuture<Served> inBackground(java.util.function.Supplier<Served> call) {
         var outcome = new CompletableFuture<Served>();
         var _ = Thread.ofVirtual().start(() -> {
             try {
@@ -381,7 +395,7 @@ class ForwardingTest {
         return outcome;
     }
 
-    private static Request write() {
+    static Request write() {
         return new Request(
                 Request.Kind.EXECUTE,
                 List.of(Statement.of("INSERT INTO t VALUES(1)")),
@@ -391,7 +405,7 @@ class ForwardingTest {
                 Duration.ofSeconds(20));
     }
 
-    private static final class Count implements ResultSink {
+    static final class Count implements ResultSink {
         final AtomicInteger executed = new AtomicInteger();
         final CountDownLatch begun = new CountDownLatch(1);
         final List<String> sources = new CopyOnWriteArrayList<>();

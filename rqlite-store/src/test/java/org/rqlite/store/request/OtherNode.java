@@ -108,7 +108,7 @@ public final class OtherNode implements BlockingHandler, AutoCloseable {
         }
     }
 
-    private static Greeting greeting(String id) {
+    static Greeting greeting(String id) {
         var member = new Member(id, new UUID(1, 2), "h:4002", "http://h:4001", true, "", "");
         return new Greeting(Greeting.PROTOCOL, Optional.of(CLUSTER), member, 1, false, 1, 0);
     }

@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.rqlite.store.request;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import org.rqlite.api.Request;
+import org.rqlite.api.RunningRequests.Listing;
+import org.rqlite.api.Served;
+import org.rqlite.engine.sqlite.Cancellation;
+import org.rqlite.store.peer.Answer;
+import org.rqlite.store.peer.Greeting;
+import org.rqlite.store.peer.Question;
+import org.rqlite.store.peer.RequestHandle;
+
+/// The requests that are running or waiting on this node. Any thread; does not block.
+///
+/// A request costs one insertion into a map and one removal. The limits on clients and on calls of other nodes bound
+/// the size of the map.
+public final class RequestRegistry {
+    /// The error of a request that an operator has cancelled.
+    static final String BY_OPERATOR = "stopped: cancelled by an operator";
+
+    static final int LISTED_MAX = 100; // so many fit into one message between nodes
+
+    private final Greeting self;
+    private final SlowLog slowLog;
+    private final AtomicLong numbers = new AtomicLong();
+    private final Map<Long, TrackedRequest> requests = new ConcurrentHashMap<>();
+
+    /// @param self this node
+    /// @param slowLog hears of each request of this node's own clients that ends
+    public RequestRegistry(Greeting self, SlowLog slowLog) {
+        this.self = self;
+        this.slowLog = slowLog;
+    }
+
+    /// Lists a request of this node's own client while it runs.
+    Served run(Request request, Function<TrackedRequest, Served> work) {
+        var tracked =
+                new TrackedRequest(self, numbers.incrementAndGet(), request, new Cancellation(), System.nanoTime());
+        requests.put(tracked.number(), tracked);
+        try {
+            return work.apply(tracked);
+        } finally {
+            requests.remove(tracked.number());
+            slowLog.ended(tracked, System.nanoTime());
+        }
+    }
+
+    /// Lists a request that another node has forwarded, under the id that it has there.
+    ///
+    /// @return to be run when the request has ended
+    public Runnable add(Greeting from, Request request, RequestHandle handle) {
+        var key = numbers.incrementAndGet();
+        var named = handle.senderNumber() != 0; // not below feature level 4
+        var number = named ? handle.senderNumber() : key;
+        requests.put(
+                key,
+                new TrackedRequest(named ? from : self, number, request, handle.cancellation(), System.nanoTime()));
+        return () -> requests.remove(key);
+    }
+
+    /// Answers a question of this node or of another.
+    public Answer answer(Question.OfRunning question) {
+        return switch (question) {
+            case Question.Running _ -> new Answer.Running(list());
+            case Question.Cancel(var id) -> cancel(id);
+        };
+    }
+
+    String nodeId() {
+        return self.member().id();
+    }
+
+    Listing list() {
+        var all = List.copyOf(requests.values());
+        var now = System.nanoTime();
+        var oldest = all.stream()
+                .sorted(Comparator.comparingLong(tracked -> -tracked.ageNanos(now)))
+                .limit(LISTED_MAX)
+                .map(tracked -> tracked.entry(now))
+                .toList();
+        return new Listing(nodeId(), all.size(), oldest);
+    }
+
+    private Answer.Cancelled cancel(String id) {
+        var answer = new Answer.Cancelled(false, "");
+        // a read that was sent again can be here twice for a moment
+        for (var tracked : requests.values()) {
+            if (!tracked.id().equals(id)) continue;
+            tracked.cancellation().cancel(BY_OPERATOR);
+            answer = new Answer.Cancelled(true, tracked.forwardedTo()); // in this order: see Forwarding
+        }
+        return answer;
+    }
+}
