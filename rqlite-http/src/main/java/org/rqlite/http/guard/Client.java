@@ -37,13 +37,20 @@ public sealed interface Client permits ClientConnection, ClientStream {
     /// The answer was written; the next request may come.
     void answered();
 
-    /// A read runs from now on, maybe for long.
-    void readBegins();
-
-    /// The read is over. If the client has hung up meanwhile, the thread was interrupted, which is undone here.
+    /// Work for the client begins, and the thread is interrupted if the client leaves. The body is not read any more.
     ///
-    /// @return what the connection is good for now
-    ClientWatch.State readEnds();
+    /// @param work decides how soon
+    void watchBegins(ClientWatch.Work work);
+
+    /// The work is over. If the thread was interrupted because the client left, that is undone here.
+    ///
+    /// @return whether the client has left; false if there was no watch
+    boolean watchEnds();
+
+    /// Whether the client has given up this exchange but may keep its connection. Any thread.
+    ///
+    /// @return false with HTTP/1.1
+    boolean isReset();
 
     /// Whether other exchanges go on over the same connection, so that none of them may announce its end.
     ///
@@ -66,6 +73,7 @@ public sealed interface Client permits ClientConnection, ClientStream {
     /// @return whether the connection ended with it
     boolean end();
 
-    /// Ends the connection at once, from any thread; a half-written answer stays half.
+    /// Ends the connection at once, from any thread; a half-written answer stays half. Does nothing if
+    /// the exchange [was reset][#isReset].
     void cut();
 }

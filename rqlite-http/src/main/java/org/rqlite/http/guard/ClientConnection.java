@@ -26,9 +26,9 @@ public final class ClientConnection implements Client, Watched {
     private volatile long sinceNanos = System.nanoTime(); // it is awaited
     private volatile long bodyBytes; // that came meanwhile
     private long came; // the same, the connection's own thread only
-    private volatile @Nullable ClientWatch watch; // while a read runs
-    private @Nullable ConnectionContext context; // the connection's own thread only
-    private @Nullable SSLSocket tls; // likewise
+    private volatile @Nullable ClientWatch watch; // of the present request, until the next is read
+    private @Nullable ConnectionContext context; // set by the connection's own thread, before any watch
+    private @Nullable SSLSocket tls; // the connection's own thread only
     private Framing framing = new Framing.None(); // likewise
     private boolean old; // likewise: whether the request is one of HTTP/1.0
 
@@ -155,18 +155,33 @@ public final class ClientConnection implements Client, Watched {
     }
 
     @Override
-    public void readBegins() {
-        watch = new ClientWatch(tls == null ? channel.socket() : tls);
+    public void watchBegins(ClientWatch.Work work) {
+        watch = new ClientWatch(work);
     }
 
     @Override
-    public ClientWatch.State readEnds() {
+    public boolean watchEnds() {
         var ended = watch;
-        if (ended == null) return ClientWatch.State.UNWATCHED;
+        return ended != null && ended.end();
+    }
+
+    /// Waits until the watch of the last request no longer reads from the connection. The idle deadline bounds that.
+    void awaitWatch() {
+        var ended = watch;
+        if (ended == null) return;
         watch = null;
-        var state = ended.end();
-        if (state == ClientWatch.State.GONE) Thread.interrupted();
-        return state;
+        var reader = ended.reader();
+        try {
+            if (reader.isPresent()) reader.get().join();
+        } catch (InterruptedException e) { // the server stops
+            Thread.currentThread().interrupt();
+            throw new CloseConnectionException("interrupted while waiting for the next request", e);
+        }
+    }
+
+    @Override
+    public boolean isReset() {
+        return false;
     }
 
     @Override
@@ -177,7 +192,7 @@ public final class ClientConnection implements Client, Watched {
     @Override
     public void look(long nowNanos) {
         var running = watch;
-        if (running != null && running.isDue(nowNanos)) running.begin();
+        if (running != null) running.look(nowNanos, context().dataReader());
     }
 
     @Override

@@ -16,15 +16,19 @@ public final class ClientStream implements Client {
     private static final Duration LINGER = Duration.ofSeconds(1);
 
     private final SharedConnection connection;
+    private final int id;
     private final Deadlines deadlines;
     private final Countdown countdown;
     private Framing framing = new Framing.None();
     private @Nullable InputStream body;
     private @Nullable Thread waiting; // guarded by this: to be interrupted if the client hangs up
     private boolean gone; // likewise
+    private volatile @Nullable ClientWatch watch;
+    private volatile boolean reset;
 
-    ClientStream(SharedConnection connection, Deadlines deadlines) {
+    ClientStream(SharedConnection connection, int id, Deadlines deadlines) {
         this.connection = connection;
+        this.id = id;
         this.deadlines = deadlines;
         this.countdown = new Countdown(deadlines);
     }
@@ -66,7 +70,7 @@ public final class ClientStream implements Client {
     public void bodyEnds() {
         framing = new Framing.None();
         countdown.unbounded();
-        var _ = waitsNoMore();
+        waitsNoMore();
     }
 
     /// Waits for more of the body.
@@ -102,13 +106,21 @@ public final class ClientStream implements Client {
     }
 
     @Override
-    public void readBegins() {
-        waits();
+    public void watchBegins(ClientWatch.Work work) {
+        var begun = new ClientWatch(work);
+        watch = begun;
+        if (reset || isGone()) begun.clientLeft();
     }
 
     @Override
-    public ClientWatch.State readEnds() {
-        return waitsNoMore() ? ClientWatch.State.GONE : ClientWatch.State.UNWATCHED;
+    public boolean watchEnds() {
+        var ended = watch;
+        return ended != null && ended.end();
+    }
+
+    @Override
+    public boolean isReset() {
+        return reset;
     }
 
     @Override
@@ -139,22 +151,45 @@ public final class ClientStream implements Client {
 
     @Override
     public void cut() {
-        connection.cut();
+        if (!reset) connection.cut();
     }
 
     /// The exchange is over: its thread does other things, or none.
     void ends() {
-        var _ = waitsNoMore();
+        waitsNoMore();
     }
 
     boolean isOverdue(long nowNanos) {
-        return countdown.isOver(nowNanos);
+        // an answer on a stream that was reset is ended by Helidon's own timeout, which spares the connection
+        return countdown.isOver(reset ? nowNanos - deadlines.write().toNanos() : nowNanos);
     }
 
-    /// The client is gone: nobody waits for it any more, and no read is done for it. Writes go on.
+    int id() {
+        return id;
+    }
+
+    void look(long nowNanos) {
+        var running = watch;
+        if (running != null) running.look(nowNanos);
+    }
+
+    /// The client has given up this exchange. Only watched work is interrupted: a thread that is interrupted while it
+    /// writes to the socket closes it, with all other exchanges.
+    void reset() {
+        reset = true;
+        tellWatch();
+    }
+
+    private void tellWatch() {
+        var running = watch;
+        if (running != null) running.clientLeft();
+    }
+
+    /// The client is gone: nobody waits for it any more, and its work is stopped.
     synchronized void hungUp() {
         gone = true;
         if (waiting != null) waiting.interrupt();
+        tellWatch();
     }
 
     private synchronized boolean isGone() {
@@ -166,9 +201,8 @@ public final class ClientStream implements Client {
         if (gone) waiting.interrupt();
     }
 
-    private synchronized boolean waitsNoMore() {
+    private synchronized void waitsNoMore() {
         waiting = null;
         if (gone) Thread.interrupted();
-        return gone;
     }
 }

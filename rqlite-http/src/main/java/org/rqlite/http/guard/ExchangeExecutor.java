@@ -14,12 +14,19 @@ final class ExchangeExecutor extends AbstractExecutorService {
 
     private final Guard guard;
     private final SharedConnection connection;
+    private final FrameReader frames;
     private final MemoryBudget memory;
     private final ExecutorService threads;
 
-    ExchangeExecutor(Guard guard, SharedConnection connection, MemoryBudget memory, ExecutorService threads) {
+    ExchangeExecutor(
+            Guard guard,
+            SharedConnection connection,
+            FrameReader frames,
+            MemoryBudget memory,
+            ExecutorService threads) {
         this.guard = guard;
         this.connection = connection;
+        this.frames = frames;
         this.memory = memory;
         this.threads = threads;
     }
@@ -32,7 +39,7 @@ final class ExchangeExecutor extends AbstractExecutorService {
         if (!head.tryUse(HEAD_COST)) {
             throw new Http2Exception(Http2ErrorCode.ENHANCE_YOUR_CALM, "too many bytes of requests in flight");
         }
-        var stream = connection.begins();
+        var stream = connection.begins(frames.streamId());
         try {
             threads.execute(() -> serve(exchange, stream, head));
         } catch (RuntimeException e) { // the server stops

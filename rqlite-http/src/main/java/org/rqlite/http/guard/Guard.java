@@ -172,6 +172,8 @@ public final class Guard implements Http1ConnectionListener, AutoCloseable {
             look(silent);
             look(speaking);
             look(shared);
+            // not through their connections: an exchange outlives a connection that was closed
+            for (var stream : streams.values()) stream.look(System.nanoTime());
             makeRoom();
         }
     }

@@ -26,15 +26,15 @@ record GuardedContext(
         DataWriter dataWriter,
         ExecutorService executor)
         implements ConnectionContext {
-    static GuardedContext ofHttp1(ConnectionContext helidon) {
-        var heads = new RequestHeads(helidon.dataReader());
+    static GuardedContext ofHttp1(ConnectionContext helidon, ClientConnection connection) {
+        var heads = new RequestHeads(helidon.dataReader(), connection::awaitWatch);
         return new GuardedContext(
                 helidon, Optional.of(heads), DataReader.create(heads), helidon.dataWriter(), helidon.executor());
     }
 
-    static GuardedContext ofHttp2(ConnectionContext helidon, ExecutorService executor) {
+    static GuardedContext ofHttp2(ConnectionContext helidon, FrameReader frames, ExecutorService executor) {
         return new GuardedContext(
-                helidon, Optional.empty(), helidon.dataReader(), new FrameWriter(helidon.dataWriter()), executor);
+                helidon, Optional.empty(), DataReader.create(frames), new FrameWriter(helidon.dataWriter()), executor);
     }
 
     @Override

@@ -14,11 +14,14 @@ final class RequestHeads implements Supplier<byte[]> {
     private static final int LINE_END = 2;
 
     private final DataReader socket;
+    private final Runnable beforeRequest;
     private boolean lineDue = true;
     private boolean old;
 
-    RequestHeads(DataReader socket) {
+    /// @param beforeRequest returns when no other thread reads from `socket`
+    RequestHeads(DataReader socket, Runnable beforeRequest) {
         this.socket = socket;
+        this.beforeRequest = beforeRequest;
     }
 
     /// Whether the present request is one of HTTP/1.0.
@@ -32,6 +35,7 @@ final class RequestHeads implements Supplier<byte[]> {
     }
 
     private byte[] requestLine() {
+        beforeRequest.run();
         var size = socket.findNewLine(LINE_MAX);
         if (size >= LINE_MAX) return socket.readBytes(size);
         var line = RequestLine.of(socket.readBytes(size));

@@ -26,8 +26,8 @@ final class SharedConnection implements Watched {
     }
 
     /// A request's head is whole. The connection's thread only.
-    ClientStream begins() {
-        var stream = new ClientStream(this, deadlines);
+    ClientStream begins(int streamId) {
+        var stream = new ClientStream(this, streamId, deadlines);
         streams.add(stream);
         return stream;
     }
@@ -36,6 +36,11 @@ final class SharedConnection implements Watched {
         quiet.until(deadlines.idle()); // before the exchange is no more
         sinceNanos = System.nanoTime();
         streams.remove(stream);
+    }
+
+    /// The client has given up one exchange. The connection's thread only.
+    void reset(int streamId) {
+        for (var stream : streams) if (stream.id() == streamId) stream.reset();
     }
 
     /// The client is gone. The connection's thread only, which begins no more exchanges.

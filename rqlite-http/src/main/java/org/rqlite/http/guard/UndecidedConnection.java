@@ -46,7 +46,7 @@ final class UndecidedConnection implements ServerConnection, InterruptableTask<V
             // no end of a line would come, and both sides would wait
             throw client.refuse("Client sent an HTTPS request to an HTTP server.");
         } else {
-            serve(protocols.http1().connection(GuardedContext.ofHttp1(context)), limit);
+            serve(protocols.http1().connection(GuardedContext.ofHttp1(context, client)), limit);
         }
     }
 
@@ -54,8 +54,9 @@ final class UndecidedConnection implements ServerConnection, InterruptableTask<V
         var guard = protocols.guard();
         var connection = guard.shares(context);
         try {
-            var executor = new ExchangeExecutor(guard, connection, protocols.memory(), context.executor());
-            serve(protocols.http2().get().connection(GuardedContext.ofHttp2(context, executor)), limit);
+            var frames = new FrameReader(context.dataReader(), connection::reset);
+            var executor = new ExchangeExecutor(guard, connection, frames, protocols.memory(), context.executor());
+            serve(protocols.http2().get().connection(GuardedContext.ofHttp2(context, frames, executor)), limit);
         } catch (UncheckedIOException e) {
             throw new CloseConnectionException("the client went away", e);
         } finally {

@@ -95,6 +95,13 @@ public final class QueryParameters {
         return positive("timeout", DEFAULT_TIMEOUT);
     }
 
+    /// Whether [#timeout] is the client's own and not the default.
+    ///
+    /// @return false also for a value of zero or less, which stands for the default
+    public boolean hasTimeout() {
+        return duration("timeout").isPositive();
+    }
+
     /// The limit on time inside SQLite.
     ///
     /// @return zero for the node's default

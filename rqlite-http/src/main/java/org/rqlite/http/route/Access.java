@@ -23,6 +23,7 @@ final class Access {
             Endpoint.QUERY,
             Endpoint.REQUEST,
             Endpoint.SQL,
+            Endpoint.RUNNING,
             Endpoint.STATUS,
             Endpoint.NODES,
             Endpoint.LEADER,
@@ -74,6 +75,8 @@ final class Access {
             case LOAD, BOOT -> granted.contains(Permission.LOAD);
             case STATUS -> granted.contains(Permission.STATUS) || asksWhereToJoin(granted, exchange);
             case NODES, LICENSES, VARIABLES, PROFILE, METRICS, OPENAPI -> granted.contains(Permission.STATUS);
+            case RUNNING -> granted.containsAll(Permission.LISTING);
+            case CANCEL -> granted.containsAll(Permission.CANCELLING);
             case READYZ -> granted.contains(Permission.READY);
             case REMOVE -> granted.contains(Permission.REMOVE);
             case LEADER -> granted.contains(Permission.LEADER_OPS);

@@ -63,9 +63,15 @@ final class AnswerStream implements ByteTarget {
     /// Gives the answer up: the client sees that it is not whole.
     void abort() throws InterruptedException {
         failed = true;
+        var reset = client.isReset();
         client.cut();
         if (writer == null) return;
-        writer.interrupt();
+        if (reset) { // an interrupt could close the socket, which other exchanges still use
+            queue.clear();
+            queue.add(END);
+        } else {
+            writer.interrupt();
+        }
         writer.join();
     }
 
@@ -98,6 +104,7 @@ final class AnswerStream implements ByteTarget {
                 out.write(piece.bytes, 0, piece.size);
                 client.writeEnds();
             }
+            if (failed) return;
             client.writeBegins();
             out.close();
             response.commit();

@@ -24,6 +24,7 @@ import org.rqlite.api.Services;
 import org.rqlite.api.SinkClosedException;
 import org.rqlite.api.StaleReadException;
 import org.rqlite.api.TransactionFailedException;
+import org.rqlite.http.guard.ClientWatch;
 import org.rqlite.http.json.ByteWriter;
 import org.rqlite.http.params.QueryParameters;
 import org.rqlite.http.params.RequestFault;
@@ -77,7 +78,9 @@ final class BackupEndpoint {
         var answered = false;
         try {
             var bytes = exchange.writer(stream);
-            exchange.watched(() -> make(backup, bytes, exchange.parameters().has("compress")));
+            exchange.watched(
+                    ClientWatch.Work.READ,
+                    () -> make(backup, bytes, exchange.parameters().has("compress")));
             exchange.complete(stream, bytes);
             answered = true;
         } catch (DatabaseException e) {

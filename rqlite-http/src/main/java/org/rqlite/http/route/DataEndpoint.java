@@ -24,6 +24,7 @@ import org.rqlite.api.StaleReadException;
 import org.rqlite.api.Statement;
 import org.rqlite.api.TextEncoding;
 import org.rqlite.api.TransactionFailedException;
+import org.rqlite.http.guard.ClientWatch;
 import org.rqlite.http.json.JsonWriter;
 import org.rqlite.http.params.RequestFault;
 import org.rqlite.http.params.StatementParser;
@@ -71,7 +72,10 @@ final class DataEndpoint {
                 false,
                 parameters.readPolicy(Request.Kind.EXECUTE),
                 Duration.ZERO,
-                parameters.timeout());
+                parameters.timeout(),
+                false,
+                parameters.hasTimeout(),
+                exchange.origin());
         var form = new ResultForm(Request.Kind.EXECUTE, false, parameters.has("timings"), false, false);
         answer(exchange, CommonHeaders.TEXT, request, form);
     }
@@ -94,7 +98,9 @@ final class DataEndpoint {
                 parameters.readPolicy(kind),
                 parameters.dbTimeout(),
                 parameters.timeout(),
-                kind != Request.Kind.EXECUTE && parameters.has(QUALIFIED));
+                kind != Request.Kind.EXECUTE && parameters.has(QUALIFIED),
+                parameters.hasTimeout(),
+                exchange.origin());
         var form = new ResultForm(
                 kind,
                 parameters.has("associative"),
@@ -158,11 +164,8 @@ final class DataEndpoint {
 
     private Served serve(Exchange exchange, Request request, ResultWriter results) {
         if (isEmpty(request)) return Served.LOCALLY;
-        return switch (request.kind()) {
-            case QUERY -> exchange.watched(() -> database.run(request, results));
-            // a write goes on whoever waits for it
-            case EXECUTE, REQUEST -> database.run(request, results);
-        };
+        var work = request.kind() == Request.Kind.QUERY ? ClientWatch.Work.READ : ClientWatch.Work.WRITE;
+        return exchange.watched(work, () -> database.run(request, results));
     }
 
     private static boolean isEmpty(Request request) {

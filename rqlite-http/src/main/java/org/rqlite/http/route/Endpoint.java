@@ -12,6 +12,8 @@ enum Endpoint {
     LOAD("/db/load", false, "http.loads"),
     BOOT("/boot", true, "http.boot"),
     SQL("/db/sql", false, "http.sql_analyze"),
+    RUNNING(RunningEndpoint.PATH, true, ""),
+    CANCEL(RunningEndpoint.PATH + "/", false, ""),
     STATUS("/status", false, "http.num_status"),
     NODES("/nodes", false, ""),
     READYZ("/readyz", false, "http.num_readyz"),

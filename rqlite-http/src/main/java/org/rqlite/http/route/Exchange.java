@@ -14,7 +14,10 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import org.rqlite.api.DatabaseSource;
+import org.rqlite.api.Origin;
 import org.rqlite.api.SinkClosedException;
 import org.rqlite.http.guard.BodyStream;
 import org.rqlite.http.guard.Client;
@@ -27,6 +30,7 @@ import org.rqlite.http.json.ByteWriter;
 import org.rqlite.http.json.JsonWriter;
 import org.rqlite.http.params.QueryParameters;
 import org.rqlite.http.params.RequestFault;
+import org.rqlite.security.Caller;
 import org.rqlite.security.Credentials;
 
 /// One request and its answer. The request's thread only.
@@ -114,6 +118,12 @@ final class Exchange {
     InetAddress clientAddress() {
         if (request.remotePeer().address() instanceof InetSocketAddress socket) return socket.getAddress();
         throw new CloseConnectionException("the client went away before its request was judged");
+    }
+
+    /// Who sent the request, for the list of running requests and the log.
+    Origin origin() {
+        var user = Caller.CURRENT.orElse(Credentials.ANONYMOUS) instanceof Credentials given ? given.username() : "";
+        return new Origin(user, clientAddress().getHostAddress());
     }
 
     String contentType() {
@@ -226,30 +236,41 @@ final class Exchange {
         }
     }
 
-    /// Runs a read, which ends early if the client hangs up.
+    /// Runs work for the client, and interrupts it if the client leaves.
     ///
     /// @throws CloseConnectionException if it has
-    <T> T watched(Supplier<T> read) {
-        client.readBegins();
-        try {
-            var result = read.get();
-            settle(client.readEnds());
-            return result;
-        } catch (RuntimeException e) {
-            settle(client.readEnds());
-            throw e;
-        }
+    <T> T watched(ClientWatch.Work work, Supplier<T> task) {
+        client.watchBegins(work);
+        return endingWatch(task);
     }
 
-    private void settle(ClientWatch.State state) {
-        switch (state) {
-            case UNWATCHED -> {}
-            case WATCHED -> last = true;
-            case GONE -> {
-                client.cut();
-                throw new CloseConnectionException("the client went away before its answer was made");
-            }
+    /// The same for a write that reads the body first: it is watched from the end of the body.
+    <T> T watchedAfter(DatabaseSource body, Function<DatabaseSource, T> write) {
+        return endingWatch(() -> write.apply(sink -> {
+            body.copyTo(sink);
+            if (!hasBody()) client.watchBegins(ClientWatch.Work.WRITE);
+        }));
+    }
+
+    private <T> T endingWatch(Supplier<T> task) {
+        T result;
+        try {
+            result = task.get();
+        } catch (RuntimeException e) {
+            endWatch();
+            throw e;
+        } catch (Error e) { // must reach Front, whatever became of the client
+            var _ = client.watchEnds();
+            throw e;
         }
+        endWatch();
+        return result;
+    }
+
+    private void endWatch() {
+        if (!client.watchEnds()) return;
+        client.cut();
+        throw new CloseConnectionException("the client went away before its answer was made");
     }
 
     AnswerStream stream() {

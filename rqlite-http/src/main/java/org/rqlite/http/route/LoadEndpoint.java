@@ -80,7 +80,7 @@ final class LoadEndpoint {
         if (exchange.hasBody() && redirects.answers(exchange)) return;
         var bytes = LoadedBytes.open(exchange.bodyStream(Loads.BYTES_MAX), DATABASE.length + 1);
         if (isDatabase(bytes.begin())) {
-            load(exchange, bytes);
+            answer(exchange, () -> load(exchange, bytes));
             return;
         }
         var text = new LoadedText(bytes);
@@ -90,7 +90,8 @@ final class LoadEndpoint {
             exchange.memory().use(COPIES * more.length());
             whole.append(more);
             if (whole.length() > sizeMax) {
-                load(exchange, new LargeText(whole, text));
+                var large = new LargeText(whole, text);
+                answer(exchange, () -> exchange.watchedAfter(large, source -> load(exchange, source)));
                 return;
             }
         }
@@ -114,11 +115,16 @@ final class LoadEndpoint {
         return begin.length > DATABASE.length && Arrays.equals(begin, 0, DATABASE.length, DATABASE, 0, DATABASE.length);
     }
 
-    private void load(Exchange exchange, DatabaseSource source) {
+    private Served load(Exchange exchange, DatabaseSource source) {
+        var parameters = exchange.parameters();
+        return services.get().loads().load(source, parameters.timeout(), parameters.hasTimeout(), exchange.origin());
+    }
+
+    private void answer(Exchange exchange, Supplier<Served> load) {
         var begun = System.nanoTime();
         Served served;
         try {
-            served = services.get().loads().load(source, exchange.parameters().timeout());
+            served = load.get();
         } catch (DatabaseException e) {
             Access.checkLeader(e, "load");
             throw loadFault(e);

@@ -17,6 +17,7 @@ import javax.management.JMException;
 import javax.management.ObjectName;
 import jdk.jfr.Configuration;
 import jdk.jfr.Recording;
+import org.rqlite.http.guard.ClientWatch;
 import org.rqlite.http.json.ByteWriter;
 import org.rqlite.http.params.RequestFault;
 import org.rqlite.security.SecretEvents;
@@ -116,7 +117,7 @@ final class ProfileEndpoint {
         try (var recording = new Recording(Configuration.getConfiguration("profile"))) {
             SecretEvents.NAMES.forEach(recording::disable);
             recording.start();
-            exchange.watched(() -> await(time));
+            exchange.watched(ClientWatch.Work.READ, () -> await(time));
             recording.stop();
             exchange.document(CommonHeaders.BYTES, out -> copy(recording, out));
         } catch (IOException | ParseException e) {

@@ -25,6 +25,7 @@ final class Routes {
     private final RemoveEndpoint remove;
     private final SnapshotEndpoint snapshot;
     private final VerifyEndpoint verify;
+    private final RunningEndpoint running;
     private final StatusEndpoint status;
     private final SqlEndpoint sql = new SqlEndpoint();
     private final ConsoleEndpoint console = new ConsoleEndpoint();
@@ -48,6 +49,7 @@ final class Routes {
         this.remove = new RemoveEndpoint(node.services(), redirects, servedBy);
         this.snapshot = new SnapshotEndpoint(node.services());
         this.verify = new VerifyEndpoint(node.services());
+        this.running = new RunningEndpoint(node.services());
         this.status = new StatusEndpoint(node, addresses);
         this.metrics = new MetricsEndpoint(node.metrics(), node.variables());
     }
@@ -75,6 +77,8 @@ final class Routes {
             case LOAD -> load.load(exchange);
             case BOOT -> load.boot(exchange);
             case SQL -> sql.sql(exchange);
+            case RUNNING -> running.list(exchange);
+            case CANCEL -> running.cancel(exchange);
             case STATUS -> status.status(exchange);
             case NODES -> cluster.nodes(exchange);
             case READYZ -> cluster.readyz(exchange);
@@ -102,8 +106,8 @@ final class Routes {
             case QUERY, SQL, VERIFY -> getsOrPosts(exchange);
             case BACKUP, READYZ, METRICS -> allowedText(exchange, exchange.isGet());
             case LOAD, BOOT, SNAPSHOT, REAP -> allowedText(exchange, exchange.isPost());
-            case STATUS, NODES, OPENAPI -> gets(exchange);
-            case REMOVE -> allowedText(exchange, exchange.isDelete());
+            case RUNNING, STATUS, NODES, OPENAPI -> gets(exchange);
+            case CANCEL, REMOVE -> allowedText(exchange, exchange.isDelete());
             case VARIABLES -> allowed(exchange, !exchange.isHead());
             case PROFILE -> allowedText(exchange, !exchange.isHead());
             case CONSOLE -> allowedText(exchange, exchange.isGet() || exchange.isHead());

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -207,30 +208,24 @@ class Http2GuardTest {
     }
 
     @Test
-    void aWriteWhoseClientHangsUpGoesOn() throws Exception {
+    void aWriteWhoseClientHangsUpGoesOnForASecond() throws Exception {
         try (var node = Deadline.none()) {
             var begun = new CountDownLatch(1);
-            var gone = new CountDownLatch(1);
-            var ended = new CompletableFuture<Boolean>();
-            node.database.set((_, sink) -> {
+            var ended = new CompletableFuture<Long>();
+            node.database.set((_, _) -> {
                 begun.countDown();
-                try {
-                    gone.await();
-                    Eventually.pause(STEP);
-                } catch (InterruptedException e) {
-                    throw new IllegalStateException(e);
-                }
-                ended.complete(!Thread.currentThread().isInterrupted());
-                sink.executed(1, 1, 0);
+                while (!Thread.interrupted()) LockSupport.park();
+                ended.complete(System.nanoTime());
                 return Served.LOCALLY;
             });
+            var sent = System.nanoTime();
             try (var client = new RawHttp2(node.address())) {
                 client.request("POST", "/db/execute", json("[\"INSERT\"]"));
                 assertThat(begun.await(20, TimeUnit.SECONDS)).isTrue();
             }
-            gone.countDown();
 
-            assertThat(ended.get(20, TimeUnit.SECONDS)).isTrue();
+            // a lower bound, which a busy machine cannot break
+            assertThat(ended.get(20, TimeUnit.SECONDS) - sent).isGreaterThan(TimeUnit.SECONDS.toNanos(1));
         }
     }
 

@@ -144,6 +144,25 @@ class HttpsTest {
     }
 
     @Test
+    void aWatchedConnectionServesTheNextRequest() throws IOException {
+        try (var node = start(TestNode.config())) {
+            node.database.set((_, _) -> {
+                Eventually.pause(Duration.ofMillis(1500)); // the watch begins meanwhile
+                return Served.LOCALLY;
+            });
+            try (var socket = send(node, tls, RawClient.get("/db/query?q=x"))) {
+                assertThat(socket.getInputStream().read()).isEqualTo('H');
+
+                socket.getOutputStream().write("GET /nothing HTTP/1.0\r\n\r\n".getBytes(StandardCharsets.UTF_8));
+
+                assertThat(socket.getInputStream())
+                        .asString(StandardCharsets.UTF_8)
+                        .contains("404 Not Found");
+            }
+        }
+    }
+
+    @Test
     void statusTellsOfItAsRqliteDoes() throws IOException {
         try (var node = start(TestNode.config());
                 var socket = send(node, tls, "GET /status?key=http.tls HTTP/1.0\r\n\r\n")) {

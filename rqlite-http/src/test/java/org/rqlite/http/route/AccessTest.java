@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.rqlite.api.Origin;
 import org.rqlite.api.Served;
 import org.rqlite.http.RawClient;
 import org.rqlite.http.TestNode;
@@ -27,7 +28,8 @@ import org.rqlite.security.Permission;
 
 class AccessTest {
     private static final List<String> USERS = Stream.concat(
-                    Stream.of(Permission.values()).map(Permission::word), Stream.of("all", "execute+query"))
+                    Stream.of(Permission.values()).map(Permission::word),
+                    Stream.of("all", "execute+query", "status+query", "status+execute"))
             .toList();
 
     @TempDir
@@ -35,26 +37,28 @@ class AccessTest {
 
     @ParameterizedTest
     @CsvSource({
-        "POST /db/execute, execute execute+query",
-        "POST /db/execute?queue, execute execute+query",
-        "GET /db/execute, execute execute+query",
-        "GET /db/query?q=x, query execute+query",
-        "POST /db/queryX, query execute+query",
+        "POST /db/execute, execute execute+query status+execute",
+        "POST /db/execute?queue, execute execute+query status+execute",
+        "GET /db/execute, execute execute+query status+execute",
+        "GET /db/query?q=x, query execute+query status+query",
+        "POST /db/queryX, query execute+query status+query",
         "POST /db/request, execute+query",
-        "GET /db/sql?q=x, query execute+query",
+        "GET /db/sql?q=x, query execute+query status+query",
+        "GET /db/running, status+query",
+        "DELETE /db/running/1-0123abcd-1, status+execute",
         "GET /db/backup, backup",
         "POST /db/load, load",
         "POST /boot, load",
-        "GET /status, status",
-        "GET /status?key=cluster, status",
-        "GET /status?key=cluster.addr, status join join-read-only join-read-replica",
-        "GET /nodes?key=cluster.addr, status",
-        "GET /licenses, status",
-        "GET /debug/vars, status",
-        "GET /debug/pprof/, status",
-        "GET /metrics, status",
-        "GET /openapi.json, status",
-        "GET /debug/verify, status",
+        "GET /status, status status+query status+execute",
+        "GET /status?key=cluster, status status+query status+execute",
+        "GET /status?key=cluster.addr, status join join-read-only join-read-replica status+query status+execute",
+        "GET /nodes?key=cluster.addr, status status+query status+execute",
+        "GET /licenses, status status+query status+execute",
+        "GET /debug/vars, status status+query status+execute",
+        "GET /debug/pprof/, status status+query status+execute",
+        "GET /metrics, status status+query status+execute",
+        "GET /openapi.json, status status+query status+execute",
+        "GET /debug/verify, status status+query status+execute",
         "POST /debug/verify, snapshot",
         "POST /snapshot, snapshot",
         "POST /reap, snapshot",
@@ -134,6 +138,19 @@ class AccessTest {
             ask(node, "POST /db/execute?queue&wait", "all", "pw");
 
             assertThat(callers).containsExactly("all:***", "execute:***", "execute:***", "ON_ARRIVAL");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/db/execute", "/db/query", "/db/request", "/db/load"})
+    void aRequestNamesItsUserAndItsClient(String path) throws IOException {
+        try (var node = start()) {
+            ask(node, "POST " + path + "?timeout=5s", "all", "pw");
+
+            assertThat(node.requests).singleElement().satisfies(request -> {
+                assertThat(request.origin()).isEqualTo(new Origin("all", "127.0.0.1"));
+                assertThat(request.firmTimeout()).isTrue();
+            });
         }
     }
 

@@ -22,6 +22,7 @@ import org.rqlite.api.LeaderNotFoundException;
 import org.rqlite.api.NotLeaderException;
 import org.rqlite.api.NotOpenException;
 import org.rqlite.api.NotReadyException;
+import org.rqlite.api.Origin;
 import org.rqlite.api.OverloadedException;
 import org.rqlite.api.Parameter;
 import org.rqlite.api.ReadPolicy;
@@ -61,7 +62,10 @@ class DataEndpointTest {
                         true,
                         new ReadPolicy(ConsistencyLevel.STRONG, Duration.ZERO, false, Duration.ofSeconds(1)),
                         Duration.ofSeconds(2),
-                        Duration.ofSeconds(9)));
+                        Duration.ofSeconds(9),
+                        false,
+                        true,
+                        new Origin("", "127.0.0.1")));
     }
 
     @Test
@@ -75,7 +79,10 @@ class DataEndpointTest {
                         false,
                         ReadPolicy.of(ConsistencyLevel.NONE),
                         Duration.ZERO,
-                        Duration.ofSeconds(30)));
+                        Duration.ofSeconds(30),
+                        false,
+                        false,
+                        new Origin("", "127.0.0.1")));
     }
 
     @Test

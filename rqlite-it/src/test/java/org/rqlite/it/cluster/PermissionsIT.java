@@ -71,6 +71,13 @@ class PermissionsIT {
             cluster.nodes().forEach(PermissionsIT::checkEachCaseAndUser);
             assertThat(leader.query("SELECT count(*) FROM t", ReadLevel.LINEARIZABLE))
                     .isEqualTo(List.of(List.of("10")));
+            assertThat(follower.client().told("GET /db/running?leader", "")).startsWith("200");
+            var leaderId = Json.parse(
+                            leader.client().told("GET /db/running", "").substring(4))
+                    .at("node")
+                    .text();
+            var cancel = "DELETE /db/running/" + leaderId + "-0123abcd-1";
+            assertThat(follower.client().told(cancel, "")).startsWith("404");
             var redirected = follower.client()
                     .ask(follower.client().get("/db/query?redirect&q=SELECT+1"))
                     .orElseThrow();
@@ -90,6 +97,9 @@ class PermissionsIT {
                         .startsWith(one.remote.isEmpty() ? "200" : "401 remote " + one.remote + " not authorized");
             }
             assertThat(follower.client().told("POST /db/load", file)).isEqualTo("401 remote load not authorized");
+            assertThat(follower.client().told("GET /db/running?leader", ""))
+                    .isEqualTo("401 remote list not authorized");
+            assertThat(follower.client().told(cancel, "")).isEqualTo("401 remote cancel not authorized");
             assertThat(follower.client().told("POST /leader?wait", "")).isEqualTo("401 remote stepdown not authorized");
             assertThat(follower.query("SELECT count(*) FROM t", ReadLevel.LINEARIZABLE))
                     .as("the queued write alone")

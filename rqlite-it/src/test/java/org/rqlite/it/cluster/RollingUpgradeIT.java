@@ -41,6 +41,10 @@ class RollingUpgradeIT {
                     cluster.restart(node);
                     workload.checkEpoch(node + " upgraded");
                     var client = node.client();
+                    // through an earlier leader too, which refuses what it does not know of a forwarded request
+                    assertThat(client.told("GET /db/query?timeout=20s&q=SELECT+1", ""))
+                            .startsWith("200")
+                            .doesNotContain("error");
                     if (node.number() == 1 && commit.equals("c8c3c4a")) {
                         // the others do not know the entry, so it must not be proposed
                         assertThat(client.ask(client.post("/debug/verify", "")))

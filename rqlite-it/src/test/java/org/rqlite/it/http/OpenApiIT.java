@@ -27,7 +27,9 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
+import org.rqlite.it.cluster.Json;
 import org.rqlite.it.http.OpenApiDocument.Operation;
+import org.rqlite.testkit.Eventually;
 
 /// The OpenAPI document says what a node does: each of its requests is sent, and the answer held against it.
 class OpenApiIT {
@@ -154,7 +156,7 @@ class OpenApiIT {
     }
 
     private HttpResponse<byte[]> send(Operation operation, Sent sent) throws Exception {
-        var request = HttpRequest.newBuilder(uri(operation.path(), sent.query()))
+        var request = HttpRequest.newBuilder(uri(path(operation, sent), sent.query()))
                 .timeout(Duration.ofSeconds(30))
                 .method(
                         operation.method(),
@@ -163,6 +165,25 @@ class OpenApiIT {
                                 : BodyPublishers.ofByteArray(body(operation, sent)));
         if (!sent.type().isEmpty()) request.header("Content-Type", sent.type());
         return client.send(request.build(), BodyHandlers.ofByteArray());
+    }
+
+    /// Fills in the id of a request; one that runs is started if the answer is to be a success.
+    private String path(Operation operation, Sent sent) {
+        if (!operation.path().contains("{id}") || sent.status() == 404)
+            return operation.path().replace("{id}", "none");
+        var endless = "q=WITH+RECURSIVE+c(x)+AS+(VALUES(1)+UNION+ALL+SELECT+x+FROM+c)+SELECT+count(*)+FROM+c";
+        var _ = client.sendAsync(
+                HttpRequest.newBuilder(uri("/db/query", endless)).build(), BodyHandlers.discarding());
+        Eventually.await("the query runs", () -> !running().isEmpty());
+        return operation.path().replace("{id}", running().getFirst().at("id").text());
+    }
+
+    private List<Json> running() {
+        var list = HttpRequest.newBuilder(uri("/db/running", "")).build();
+        var body = client.sendAsync(list, BodyHandlers.ofString()).join().body();
+        assertThat(document.faults(Map.of("$ref", "#/components/schemas/Running"), body, true))
+                .isEmpty();
+        return Json.parse(body).at("requests").list();
     }
 
     private byte[] body(Operation operation, Sent sent) throws Exception {
