@@ -1,16 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.engine.sqlite;
 
+import org.rqlite.api.OverloadedException;
 import org.rqlite.api.Row;
 
 /// The current row of a statement, read from it value by value.
-final class CursorRow implements Row {
+final class CursorRow implements Row, AutoCloseable {
     private static final Kind[] KINDS = {Kind.INTEGER, Kind.REAL, Kind.TEXT, Kind.BLOB, Kind.NULL};
 
     private final SqliteStatement statement;
     private final int size;
+    private final ReadLimit limit;
+    private final LargeValues largeValues;
+    private long heldBytes; // of the large values that were taken from the current row
 
-    CursorRow(SqliteStatement statement, int size) {
+    CursorRow(SqliteStatement statement, int size, ReadLimit limit, LargeValues largeValues) {
+        this.limit = limit;
+        this.largeValues = largeValues;
         this.statement = statement;
         this.size = size;
     }
@@ -37,6 +43,24 @@ final class CursorRow implements Row {
 
     @Override
     public byte[] bytes(int column) {
-        return statement.columnBytes(column);
+        var bytes = statement.columnBytes(column);
+        if (bytes.length >= LargeValues.BYTES_MIN) {
+            // both fail the whole request, because the sink is in the middle of a row
+            if (limit.reached()) throw new OverloadedException(limit.reason());
+            largeValues.hold(bytes.length, heldBytes);
+            heldBytes += bytes.length;
+        }
+        return bytes;
+    }
+
+    /// Says that the sink is done with the current row.
+    void release() {
+        if (heldBytes > 0) largeValues.release(heldBytes);
+        heldBytes = 0;
+    }
+
+    @Override
+    public void close() {
+        release();
     }
 }

@@ -7,13 +7,20 @@ import java.time.Duration;
 /// How one node opens its database.
 ///
 /// @param databaseFile the main file; made if it is missing, and then its folder must exist
-/// @param readers number of read-only connections, each with a thread of its own
+/// @param readers most short reads that run at a time; long reads get further connections
 /// @param readQueueSizeMax most reads that wait for a reader; beyond it a read is refused
 /// @param valueSizeMax most bytes of one text, BLOB or row; the same on every node
 /// @param mmap whether readers map the file into memory: faster, but an I/O error then ends the process
 /// @param readTimeMax longest a read may hold back a snapshot that was asked for twice
+/// @param longReadAge how long a read runs before it counts as long and no longer holds up others
 public record EngineConfig(
-        Path databaseFile, int readers, int readQueueSizeMax, int valueSizeMax, boolean mmap, Duration readTimeMax) {
+        Path databaseFile,
+        int readers,
+        int readQueueSizeMax,
+        int valueSizeMax,
+        boolean mmap,
+        Duration readTimeMax,
+        Duration longReadAge) {
     /// Checks the bounds.
     public EngineConfig {
         if (readers < 1) throw new IllegalArgumentException("readers must be at least 1: " + readers);
@@ -23,6 +30,27 @@ public record EngineConfig(
         if (valueSizeMax < 1024)
             throw new IllegalArgumentException("value size must be at least 1024: " + valueSizeMax);
         if (!readTimeMax.isPositive()) throw new IllegalArgumentException("read time must be positive: " + readTimeMax);
+        if (!longReadAge.isPositive()) {
+            throw new IllegalArgumentException("age of a long read must be positive: " + longReadAge);
+        }
+    }
+
+    /// Creates settings in which a read is long after 100 ms.
+    ///
+    /// @param databaseFile the main file
+    /// @param readers most short reads that run at a time
+    /// @param readQueueSizeMax most reads that wait for a reader
+    /// @param valueSizeMax most bytes of one text, BLOB or row
+    /// @param mmap whether readers map the file into memory
+    /// @param readTimeMax longest a read may hold back a snapshot that was asked for twice
+    public EngineConfig(
+            Path databaseFile,
+            int readers,
+            int readQueueSizeMax,
+            int valueSizeMax,
+            boolean mmap,
+            Duration readTimeMax) {
+        this(databaseFile, readers, readQueueSizeMax, valueSizeMax, mmap, readTimeMax, Duration.ofMillis(100));
     }
 
     /// The usual settings: two readers a processor, 1,024 reads waiting, values up to 128 MB, ten

@@ -62,7 +62,9 @@ final class EngineReport implements AutoCloseable {
         facts.put("ro_dsn", Diagnostic.of("file:" + file + "?mode=ro"));
         facts.put("wal_size", Diagnostic.of(walBytes));
         facts.put("transaction", section("rw", Diagnostic.of(false), "ro", Diagnostic.of(false)));
-        facts.put("conn_pool_stats", section("rw", pool(1, 0), "ro", pool(readers.size(), readers.busy())));
+        facts.put(
+                "conn_pool_stats",
+                section("rw", pool(1, 1, 0), "ro", pool(readers.sizeMax(), readers.size(), readers.busy())));
         facts.put("pragmas", section("rw", pragmas(foreignKeys, "0"), "ro", pragmas(readers.foreignKeys(), "1000")));
         addFile(facts);
         addMemory(facts);
@@ -124,12 +126,12 @@ final class EngineReport implements AutoCloseable {
                 "busy_timeout", Diagnostic.of("5000")));
     }
 
-    private static Diagnostic.Section pool(int connections, int busy) {
+    private static Diagnostic.Section pool(int connectionsMax, int connections, int busy) {
         var facts = new TreeMap<String, Diagnostic>();
-        facts.put("max_open_connections", Diagnostic.of(connections));
+        facts.put("max_open_connections", Diagnostic.of(connectionsMax));
         facts.put("open_connections", Diagnostic.of(connections));
         facts.put("in_use", Diagnostic.of(busy));
-        facts.put("idle", Diagnostic.of(connections - busy));
+        facts.put("idle", Diagnostic.of(Math.max(0, connections - busy)));
         for (var never : List.of("wait_count", "wait_duration", "max_idle_closed", "max_idle_time_closed")) {
             facts.put(never, Diagnostic.of(0));
         }

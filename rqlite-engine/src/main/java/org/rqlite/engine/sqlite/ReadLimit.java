@@ -12,6 +12,7 @@ final class ReadLimit {
     private final long nanosMax;
     private final long begunNanos;
     private final Cancellation cancellation;
+    private volatile boolean abandoned;
 
     private ReadLimit(long nanosMax, long begunNanos, Cancellation cancellation) {
         this.nanosMax = nanosMax;
@@ -39,8 +40,22 @@ final class ReadLimit {
         if (!equals(NONE)) cancellation.cancel(reason);
     }
 
+    /// The same limit for an attempt that can be abandoned without stopping the request.
+    ReadLimit forTrial() {
+        return new ReadLimit(nanosMax, begunNanos, cancellation);
+    }
+
+    /// Ends an attempt whose results nobody will see.
+    void abandon() {
+        if (!equals(NONE)) abandoned = true;
+    }
+
+    boolean isAbandoned() {
+        return abandoned;
+    }
+
     boolean reached() {
-        if (cancellation.reason().isPresent()) return true;
+        if (abandoned || cancellation.reason().isPresent()) return true;
         return nanosMax != Long.MAX_VALUE && ageNanos() > nanosMax;
     }
 

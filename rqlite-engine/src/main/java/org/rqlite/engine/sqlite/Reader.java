@@ -9,6 +9,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.rqlite.api.BackupSink;
 import org.rqlite.api.Column;
+import org.rqlite.api.OverloadedException;
 import org.rqlite.api.Request;
 import org.rqlite.api.ResultSink;
 import org.rqlite.api.Statement;
@@ -18,10 +19,11 @@ import org.rqlite.engine.sql.SqlStatement;
 import org.rqlite.engine.sql.Verb;
 
 /// A read-only connection that answers one request at a time, row by row from the cursor to the sink.
-/// Used by one thread.
+/// Used by one thread, except for [#interruptIfStopped].
 final class Reader implements AutoCloseable {
     private static final Logger LOG = System.getLogger(Reader.class.getName());
     private static final String READS_SCHEMA = "SELECT count(*) FROM sqlite_schema";
+    private static final int TOO_BIG = 18; // SQLITE_TOOBIG
     private static final int INTERVAL = 1000; // steps between two looks at the clock
     private static final String PAGES_IN_USE =
             "SELECT page_count - freelist_count FROM pragma_page_count, pragma_freelist_count";
@@ -34,18 +36,36 @@ final class Reader implements AutoCloseable {
     private final SqliteConnection connection;
     private final StatementCache statements;
     private final ScriptCache scripts;
-    private ReadLimit limit = ReadLimit.NONE; // of the request that runs
-    private boolean qualified; // likewise
+    private final LargeValues largeValues;
+    private final int valueSizeMax;
+    private ReadLimit limit = ReadLimit.NONE; // of the request that runs; written under this object's monitor
+    private boolean qualified; // of the request that runs
 
-    private Reader(SqliteConnection connection, ScriptCache scripts) {
+    private Reader(SqliteConnection connection, ScriptCache scripts, LargeValues largeValues, int valueSizeMax) {
         this.connection = connection;
         this.scripts = scripts;
+        this.largeValues = largeValues;
+        this.valueSizeMax = valueSizeMax;
+        limitValuesToHeap();
         statements = new StatementCache(connection);
         connection.onProgress(INTERVAL, () -> limit.reached());
     }
 
-    static Reader open(EngineConfig config, ScriptCache scripts, boolean foreignKeys) {
-        return new Reader(connect(config, foreignKeys), scripts);
+    static Reader open(EngineConfig config, ScriptCache scripts, boolean foreignKeys, LargeValues largeValues) {
+        return new Reader(connect(config, foreignKeys), scripts, largeValues, config.valueSizeMax());
+    }
+
+    /// Opens a reader with a small cache, since there may be many of these.
+    ///
+    /// @throws OverloadedException if that fails, for example for lack of file descriptors
+    static Reader openExtra(EngineConfig config, ScriptCache scripts, boolean foreignKeys, LargeValues largeValues) {
+        try {
+            var reader = open(config, scripts, foreignKeys, largeValues);
+            reader.connection.run("PRAGMA cache_size = -2048");
+            return reader;
+        } catch (SqliteException e) {
+            throw new OverloadedException("cannot open another read connection, try again later: " + e.getMessage());
+        }
     }
 
     /// Opens the file that a writer holds open, unable to change anything.
@@ -65,6 +85,22 @@ final class Reader implements AutoCloseable {
         return connection;
     }
 
+    private void limitValuesToHeap() {
+        connection.limit(SqliteConnection.Limit.LENGTH, (int) Math.min(valueSizeMax, largeValues.valueBytesMax()));
+    }
+
+    private synchronized void limitBy(ReadLimit next) {
+        limit = next;
+    }
+
+    /// Interrupts the statement that runs if its limit is reached. Any thread.
+    ///
+    /// The progress handler is too late for costly steps: a thousand of them may allocate gigabytes.
+    /// The monitor keeps the interrupt away from the `ROLLBACK` after a read, and from the next read.
+    synchronized void interruptIfStopped() {
+        if (limit.reached()) connection.interrupt();
+    }
+
     boolean isBlank() {
         try (var statement = connection.prepare(
                 "SELECT 1 FROM sqlite_schema UNION ALL SELECT 1 FROM pragma_schema_version WHERE schema_version <> 0")) {
@@ -75,14 +111,14 @@ final class Reader implements AutoCloseable {
     /// Answers a request.
     void read(Request request, ReadLimit requestLimit, ResultSink results) {
         if (request.transaction()) connection.run("BEGIN");
-        limit = requestLimit;
+        limitBy(requestLimit);
         qualified = request.qualified();
         try {
             for (var text : request.statements()) {
                 if (!text.sql().isEmpty()) read(text, results);
             }
         } finally {
-            limit = ReadLimit.NONE;
+            limitBy(ReadLimit.NONE);
             if (request.transaction()) endTransaction();
         }
     }
@@ -92,11 +128,11 @@ final class Reader implements AutoCloseable {
     /// @param tables the only ones; empty for all
     void dump(Set<String> tables, ReadLimit dumpLimit, BackupSink sink) {
         connection.run("BEGIN");
-        limit = dumpLimit;
+        limitBy(dumpLimit);
         try {
             new SqlDump(connection, dumpLimit, sink).write(tables);
         } finally {
-            limit = ReadLimit.NONE;
+            limitBy(ReadLimit.NONE);
             endTransaction();
         }
     }
@@ -110,11 +146,13 @@ final class Reader implements AutoCloseable {
     void vacuumInto(Path file, ReadLimit vacuumLimit) {
         connection.run("PRAGMA query_only = OFF"); // which means the new file, too
         connection.limit(SqliteConnection.Limit.ATTACHED, 1); // it needs one
-        limit = vacuumLimit;
+        connection.limit(SqliteConnection.Limit.LENGTH, valueSizeMax); // no value passes through the heap
+        limitBy(vacuumLimit);
         try (var statement = connection.prepare("VACUUM INTO ?1")) {
             statement.execute(new Object[] {file.toString()});
         } finally {
-            limit = ReadLimit.NONE;
+            limitBy(ReadLimit.NONE);
+            limitValuesToHeap();
             connection.limit(SqliteConnection.Limit.ATTACHED, 0);
             connection.run("PRAGMA query_only = ON");
         }
@@ -127,7 +165,7 @@ final class Reader implements AutoCloseable {
     long size(Rebuild rebuild, long enough, ReadLimit sizeLimit) {
         var pageSize = number("PRAGMA page_size");
         var pages = enough / pageSize + 1;
-        limit = sizeLimit;
+        limitBy(sizeLimit);
         try {
             return pageSize
                     * switch (rebuild) {
@@ -136,7 +174,7 @@ final class Reader implements AutoCloseable {
                         case Rebuild.Table(var name) -> number(PAGES_OF_TABLE, name, pages);
                     };
         } finally {
-            limit = ReadLimit.NONE;
+            limitBy(ReadLimit.NONE);
         }
     }
 
@@ -163,6 +201,7 @@ final class Reader implements AutoCloseable {
             switch (e.primaryCode()) {
                 case ResultCodes.READ_ONLY -> results.failed(e.code(), TextRunner.WRITE_IN_QUERY);
                 case ResultCodes.INTERRUPT -> results.failed(e.code(), limit.reason());
+                case TOO_BIG -> results.failed(e.code(), message + largeValues.advice(valueSizeMax));
                 default -> results.failed(e.code(), message);
             }
         }
@@ -227,11 +266,13 @@ final class Reader implements AutoCloseable {
             var row = running.execute(values);
             var columns = columns(running);
             results.columns(columns);
-            var cursor = new CursorRow(running, columns.size());
-            while (row) {
-                limit.check();
-                results.row(cursor);
-                row = running.step();
+            try (var cursor = new CursorRow(running, columns.size(), limit, largeValues)) {
+                while (row) {
+                    limit.check();
+                    results.row(cursor);
+                    cursor.release();
+                    row = running.step();
+                }
             }
             results.rowsEnd(System.nanoTime() - begun);
         } finally {

@@ -1,13 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.engine.sqlite;
 
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
 import java.util.List;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.rqlite.api.OverloadedException;
 import org.rqlite.api.Request;
 import org.rqlite.api.ResultSink;
@@ -15,29 +22,67 @@ import org.rqlite.engine.sql.ScriptCache;
 
 /// Read-only connections, each with a platform thread: a step of SQLite would hold the carrier of a
 /// virtual one (A13). Bounded in threads and in waiting reads (I9).
+///
+/// At most `readers` *short* reads run at a time. A read that has reached the configured age is *long* and no longer
+/// counts, so the next one starts on another connection. A read that may run to its end holds one of a fixed number of
+/// *places*. When all are taken, a read runs as a *trial*: its results are buffered, so that it can be abandoned if it
+/// turns out to be long. It then waits for a place and starts again.
 final class ReaderPool implements AutoCloseable {
-    private final BlockingQueue<Read> waiting;
-    private final List<Worker> workers = new ArrayList<>();
-    private final boolean foreignKeys;
-    private volatile boolean closed;
+    private static final int PLACES_PER_READER = 4;
+    private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(5); // after which an extra connection closes
 
-    private ReaderPool(EngineConfig config, boolean foreignKeys) {
+    private final EngineConfig config;
+    private final ScriptCache scripts;
+    private final boolean foreignKeys;
+    private final long longNanos;
+    private final MemoryGuard memory; // the watchdog's thread only
+    private final LargeValues largeValues = new LargeValues(Runtime.getRuntime().maxMemory());
+    private final Thread watchdog =
+            Thread.ofPlatform().name("sqlite-read-watchdog").unstarted(this::watch);
+
+    private final ReentrantLock lock = new ReentrantLock(); // guards all that follows
+    private final Condition readArrived = lock.newCondition();
+    private final List<Worker> workers = new CopyOnWriteArrayList<>(); // the permanent ones first; read without lock
+    private final Deque<Read> waiting = new ArrayDeque<>(); // not yet started
+    private final Deque<Read> deferred = new ArrayDeque<>(); // waiting for a place
+    private int shortReads; // that run; at most config.readers()
+    private int placesTaken;
+    private int workersStarted;
+    private long newestFirstUntilNanos = System.nanoTime();
+    private boolean used; // since the watchdog's last tick
+    private boolean closed;
+
+    private ReaderPool(EngineConfig config, ScriptCache scripts, boolean foreignKeys, MemoryGuard memory) {
+        this.config = config;
+        this.scripts = scripts;
         this.foreignKeys = foreignKeys;
-        waiting = new ArrayBlockingQueue<>(config.readQueueSizeMax());
+        this.memory = memory;
+        longNanos = config.longReadAge().toNanos();
     }
 
     static ReaderPool start(EngineConfig config, ScriptCache scripts, boolean foreignKeys) {
-        var pool = new ReaderPool(config, foreignKeys);
+        return start(config, scripts, foreignKeys, new MemoryGuard(MemoryGauge::nativeBytes, MemoryGauge::growthMax));
+    }
+
+    static ReaderPool start(EngineConfig config, ScriptCache scripts, boolean foreignKeys, MemoryGuard memory) {
+        var pool = new ReaderPool(config, scripts, foreignKeys, memory);
         for (var i = 0; i < config.readers(); i++) {
-            pool.workers.add(pool.new Worker(Reader.open(config, scripts, foreignKeys), i));
+            pool.workers.add(pool.new Worker(Reader.open(config, scripts, foreignKeys, pool.largeValues)));
         }
         pool.workers.forEach(worker -> worker.thread.start());
+        pool.watchdog.start();
         return pool;
     }
 
-    /// Number of connections.
+    /// Number of connections now.
     int size() {
         return workers.size();
+    }
+
+    /// Most connections: one for each place, each place reserved for backups, and each trial.
+    int sizeMax() {
+        return (PLACES_PER_READER + 2) * config.readers();
     }
 
     /// Number of connections that answer a read now.
@@ -45,6 +90,16 @@ final class ReaderPool implements AutoCloseable {
         return (int) workers.stream()
                 .filter(worker -> !worker.running.equals(ReadLimit.NONE))
                 .count();
+    }
+
+    /// Number of long reads that wait for a place.
+    int deferred() {
+        lock.lock();
+        try {
+            return deferred.size();
+        } finally {
+            lock.unlock();
+        }
     }
 
     /// Whether the connections were opened with foreign keys on.
@@ -60,16 +115,16 @@ final class ReaderPool implements AutoCloseable {
 
     /// Runs a read and waits for its end.
     ///
-    /// @throws ReadersClosedException if the pool was closed before the read began
+    /// @throws ReadersClosedException if the pool was closed before the read had any result
     void read(Request request, ResultSink results, Cancellation cancellation) {
-        put(new Read(request, results, cancellation)).await();
+        put(new Read.Query(request, results, cancellation)).await();
     }
 
-    /// Runs something else that reads, without a limit of its own, and waits for its end.
+    /// Runs something else that reads, exactly once and without a limit of its own, and waits for its end.
     ///
     /// @throws ReadersClosedException as [#read]
     void run(Work work) {
-        put(new Read(work, ReadLimit.of(Duration.ZERO, new Cancellation()))).await();
+        put(new Read.Task(work)).await();
     }
 
     /// Runs a read without waiting for its end.
@@ -77,19 +132,121 @@ final class ReaderPool implements AutoCloseable {
     /// @return fails as [#read] does
     CompletableFuture<Boolean> start(Request request, ResultSink results, Cancellation cancellation) {
         try {
-            return put(new Read(request, results, cancellation)).done;
+            return put(new Read.Query(request, results, cancellation)).done();
         } catch (ReadersClosedException e) {
             return CompletableFuture.failedFuture(e);
         }
     }
 
     private Read put(Read read) {
-        if (!waiting.offer(read)) {
-            throw new OverloadedException("read queue is full, size=" + (waiting.size() + waiting.remainingCapacity()));
+        lock.lock();
+        try {
+            if (closed) throw new ReadersClosedException();
+            if (waiting.size() >= config.readQueueSizeMax()) throw queueIsFull();
+            waiting.add(read);
+            dispatch();
+            used = true;
+            readArrived.signal();
+            return read;
+        } finally {
+            lock.unlock();
         }
-        // asked after the read is in the queue: closing empties it, but perhaps did so before
-        if (closed && waiting.remove(read)) throw new ReadersClosedException();
-        return read;
+    }
+
+    private OverloadedException queueIsFull() {
+        return new OverloadedException("read queue is full, size=" + config.readQueueSizeMax());
+    }
+
+    /// Starts all reads that may start. With the lock held.
+    private void dispatch() {
+        if (closed) return;
+        while (!deferred.isEmpty() && hasPlaceFor(deferred.getFirst())) {
+            idleWorker().assign(deferred.removeFirst(), Lane.LONG);
+        }
+        while (shortReads < config.readers() && !waiting.isEmpty()) {
+            var read = System.nanoTime() - newestFirstUntilNanos < 0 ? waiting.removeLast() : waiting.removeFirst();
+            if (hasPlaceFor(read)) idleWorker().assign(read, Lane.SHORT);
+            else if (read instanceof Read.Query) idleWorker().assign(read, Lane.TRIAL);
+            else defer(read);
+        }
+    }
+
+    // backups and the node's own work have places in reserve, so that queries cannot hold them up
+    private boolean hasPlaceFor(Read read) {
+        return placesTaken
+                < (read instanceof Read.Query ? PLACES_PER_READER : PLACES_PER_READER + 1) * config.readers();
+    }
+
+    private void defer(Read read) {
+        if (closed) read.failSoon(new ReadersClosedException());
+        else if (deferred.size() >= config.readQueueSizeMax()) read.failSoon(queueIsFull());
+        else if (read instanceof Read.Query) deferred.addLast(read);
+        else deferred.addFirst(read);
+    }
+
+    // the first one, so that extra connections become idle
+    private Worker idleWorker() {
+        for (var worker : workers) {
+            if (worker.read == null && !worker.retired) return worker;
+        }
+        var extra = new Worker(null);
+        extra.thread.start();
+        workers.add(extra);
+        return extra;
+    }
+
+    private void watch() {
+        try {
+            while (true) {
+                awaitReads();
+                TimeUnit.NANOSECONDS.sleep(TICK_NANOS);
+                memory.check(tick());
+                for (var worker : workers) worker.interruptIfStopped();
+            }
+        } catch (InterruptedException _) {
+            // the pool is closing
+        }
+    }
+
+    private void awaitReads() throws InterruptedException {
+        lock.lock();
+        try {
+            while (!used && shortReads == 0 && placesTaken == 0) {
+                memory.check(List.of());
+                readArrived.await();
+            }
+            used = false;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /// Answers the waiting reads that were stopped, and makes room for the others.
+    ///
+    /// @return the reads that have run for a tick or longer, the oldest first
+    private List<ReadLimit> tick() {
+        lock.lock();
+        try {
+            waiting.removeIf(Read::answerIfStopped);
+            deferred.removeIf(Read::answerIfStopped);
+            var now = System.nanoTime();
+            var watched = new ArrayList<>(workers);
+            watched.removeIf(worker -> worker.read == null || now - worker.begunNanos < TICK_NANOS);
+            watched.sort(Comparator.comparingLong(worker -> worker.begunNanos - now));
+            var excess = waiting.size();
+            for (var worker : watched) {
+                if (now - worker.begunNanos < longNanos) break;
+                if (worker.lane == Lane.SHORT) worker.moveTo(Lane.LONG);
+                else if (worker.lane == Lane.TRIAL && excess-- > 0) worker.endTrialIfLong(now);
+            }
+            dispatch();
+            return watched.stream()
+                    .map(worker -> worker.running)
+                    .filter(limit -> !limit.equals(ReadLimit.NONE))
+                    .toList();
+        } finally {
+            lock.unlock();
+        }
     }
 
     /// Stops the reads that run for longer than this.
@@ -111,89 +268,189 @@ final class ReaderPool implements AutoCloseable {
     ///
     /// @param why told to the reads that are stopped
     void close(String why) {
-        closed = true;
-        for (var worker : workers) worker.thread.interrupt();
+        var left = new ArrayList<Read>();
+        lock.lock();
+        try {
+            closed = true;
+            left.addAll(deferred);
+            left.addAll(waiting);
+            deferred.clear();
+            waiting.clear();
+        } finally {
+            lock.unlock();
+        }
+        var threads = new ArrayList<>(List.of(watchdog));
+        for (var worker : workers) threads.add(worker.thread);
+        threads.forEach(Thread::interrupt);
         var interrupted = false;
-        for (var worker : workers) {
-            while (worker.thread.isAlive()) {
-                worker.running.stop(why);
+        for (var thread : threads) {
+            while (thread.isAlive()) {
+                for (var worker : workers) {
+                    worker.running.stop(why);
+                    worker.interruptIfStopped();
+                }
                 try {
-                    worker.thread.join(Duration.ofMillis(10));
+                    thread.join(Duration.ofMillis(10));
                 } catch (InterruptedException _) {
                     interrupted = true;
                 }
             }
         }
-        failWaiting();
+        for (var read : left) read.done().completeExceptionally(new ReadersClosedException());
         if (interrupted) Thread.currentThread().interrupt();
     }
 
-    private void failWaiting() {
-        for (var left = waiting.poll(); left != null; left = waiting.poll()) {
-            left.done.completeExceptionally(new ReadersClosedException());
-        }
-    }
+    /// What a worker's read counts as.
+    private enum Lane {
+        IDLE(0, 0),
+        SHORT(1, 1),
+        LONG(0, 1),
+        TRIAL(1, 0);
 
-    /// One read that waits or runs.
-    private record Read(Work work, ReadLimit limit, CompletableFuture<Boolean> done) {
-        Read(Work work, ReadLimit limit) {
-            this(work, limit, new CompletableFuture<>());
-        }
+        private final int shortReads;
+        private final int places;
 
-        Read(Request request, ResultSink results, Cancellation cancellation) {
-            this(
-                    (reader, limit) -> reader.read(request, limit, results),
-                    ReadLimit.of(request.dbTimeout(), cancellation));
-        }
-
-        // an interrupt stops the read; its end is waited for, since it may be using the sink
-        void await() {
-            var interrupted = false;
-            while (true) {
-                try {
-                    done.get();
-                    break;
-                } catch (InterruptedException _) {
-                    interrupted = true;
-                    limit.stop(Cancellation.CLIENT_GONE);
-                } catch (ExecutionException e) {
-                    if (e.getCause() instanceof RuntimeException cause) throw cause;
-                    throw new IllegalStateException("read failed", e.getCause());
-                }
-            }
-            if (interrupted) Thread.currentThread().interrupt();
+        Lane(int shortReads, int places) {
+            this.shortReads = shortReads;
+            this.places = places;
         }
     }
 
     private final class Worker {
-        private final Reader reader;
+        private final boolean permanent;
         private final Thread thread;
+        private final Condition assigned = lock.newCondition();
+        private volatile @Nullable Reader reader; // an extra worker opens its own
         private volatile ReadLimit running = ReadLimit.NONE;
+        private volatile long trialCpuNanos; // processor time of the thread when its last trial began
+        private @Nullable Read read; // guarded by lock, like the next three
+        private Lane lane = Lane.IDLE;
+        private long begunNanos;
+        private boolean retired;
+        private boolean trial; // the worker's thread only
 
-        Worker(Reader reader, int number) {
+        Worker(@Nullable Reader reader) {
             this.reader = reader;
-            thread = Thread.ofPlatform().name("sqlite-reader-" + number).unstarted(this::work);
+            permanent = reader != null;
+            thread = Thread.ofPlatform()
+                    .name("sqlite-reader-" + workersStarted++)
+                    .unstarted(this::work);
+        }
+
+        void assign(Read next, Lane first) {
+            read = next;
+            begunNanos = System.nanoTime();
+            moveTo(first);
+            assigned.signal();
+        }
+
+        void moveTo(Lane next) {
+            shortReads += next.shortReads - lane.shortReads;
+            placesTaken += next.places - lane.places;
+            lane = next;
+        }
+
+        // age alone does not tell: a pause of the JVM or a crowded processor makes every read old
+        void endTrialIfLong(long now) {
+            var cpuNanos = ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.threadId()) - trialCpuNanos;
+            if (cpuNanos >= longNanos / 4 || now - begunNanos >= longNanos * 10) running.abandon();
+        }
+
+        void interruptIfStopped() {
+            var open = reader;
+            if (open != null) open.interruptIfStopped();
         }
 
         private void work() {
-            try (reader) {
-                while (!closed) serve(waiting.take());
-            } catch (InterruptedException _) {
-                // the pool is closing
+            try {
+                for (var next = take(); next != null; next = take()) release(next, serve(next));
+            } finally {
+                var open = reader;
+                if (open != null) open.close();
+                workers.remove(this);
             }
         }
 
-        private void serve(Read read) {
-            running = read.limit;
+        /// Waits for a read.
+        ///
+        /// @return null if the worker is to end
+        private @Nullable Read take() {
+            lock.lock();
             try {
-                read.work.run(reader, read.limit);
-            } catch (RuntimeException | Error e) {
-                running = ReadLimit.NONE;
-                read.done.completeExceptionally(e);
-                return;
+                var left = IDLE_NANOS;
+                while (read == null && !closed && left > 0) {
+                    try {
+                        if (permanent) assigned.await();
+                        else left = assigned.awaitNanos(left);
+                    } catch (InterruptedException _) {
+                        // the pool is closing
+                    }
+                }
+                if (read != null && closed) read.failSoon(new ReadersClosedException());
+                retired = read == null || closed;
+                trial = lane == Lane.TRIAL;
+                return retired ? null : read;
+            } finally {
+                lock.unlock();
             }
-            running = ReadLimit.NONE; // before the caller hears of the end, who may count the busy ones
-            read.done.complete(true);
+        }
+
+        /// @return false if the read has to start again
+        private boolean serve(Read next) {
+            if (trial && next instanceof Read.Query query) return serveAsTrial(query);
+            try {
+                run(next.limit(), next::run);
+                next.done().complete(true);
+            } catch (RuntimeException | Error e) {
+                next.done().completeExceptionally(e);
+            }
+            return true;
+        }
+
+        private boolean serveAsTrial(Read.Query query) {
+            var limit = query.limit().forTrial();
+            var results = new BufferedResults(limit);
+            trialCpuNanos = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+            try {
+                run(limit, open -> open.read(query.request(), limit, results));
+                if (limit.isAbandoned()) return false;
+                query.answerSoon(results::handOver);
+            } catch (RuntimeException | Error e) {
+                if (limit.isAbandoned()) return false;
+                query.failSoon(e);
+            }
+            return true;
+        }
+
+        private void run(ReadLimit limit, Consumer<Reader> work) {
+            var open = reader;
+            if (open == null) {
+                open = Reader.openExtra(config, scripts, foreignKeys, largeValues);
+                reader = open;
+            }
+            running = limit;
+            try {
+                work.accept(open);
+            } finally {
+                running = ReadLimit.NONE; // before the caller hears of the end, who may count the busy ones
+            }
+        }
+
+        // only after the read was completed: what depends on that runs in this thread, and may block
+        private void release(Read served, boolean answered) {
+            lock.lock();
+            try {
+                read = null;
+                moveTo(Lane.IDLE);
+                if (!answered) {
+                    defer(served);
+                    // more long reads may be in the queue, and each would delay a new short one by its trial
+                    newestFirstUntilNanos = System.nanoTime() + longNanos;
+                }
+                dispatch();
+            } finally {
+                lock.unlock();
+            }
         }
     }
 }

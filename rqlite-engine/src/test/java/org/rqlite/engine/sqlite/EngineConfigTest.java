@@ -18,7 +18,8 @@ class EngineConfigTest {
         var processors = Runtime.getRuntime().availableProcessors();
 
         assertThat(EngineConfig.of(FILE))
-                .isEqualTo(new EngineConfig(FILE, 2 * processors, 1024, 134_217_728, true, Duration.ofMinutes(10)));
+                .isEqualTo(new EngineConfig(
+                        FILE, 2 * processors, 1024, 134_217_728, true, Duration.ofMinutes(10), Duration.ofMillis(100)));
     }
 
     @ParameterizedTest
@@ -36,6 +37,13 @@ class EngineConfigTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new EngineConfig(FILE, readers, queue, valueSize, false, time))
                 .withMessage(text);
+    }
+
+    @Test
+    void refusesThatEveryReadIsLong() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> new EngineConfig(FILE, 1, 1, 1024, false, Duration.ofSeconds(1), Duration.ZERO))
+                .withMessage("age of a long read must be positive: PT0S");
     }
 
     @Test

@@ -121,7 +121,7 @@ class ReaderPoolPropertyTest {
         }
     }
 
-    /// Also one that still waits for its turn: it is never started.
+    /// Also one that still waits for its turn: it is answered at once, and never started.
     @Test
     void aClientThatGoesAwayEndsItsRead() throws Exception {
         try (var pool = pool(1, 4);
@@ -134,14 +134,12 @@ class ReaderPoolPropertyTest {
             });
 
             client.interrupt();
-            Eventually.await(
-                    () -> !client.isInterrupted() && client.getState() == Thread.State.WAITING); // it was heard
-            held.release();
 
             assertThat(second.get(20, TimeUnit.SECONDS)).containsExactly(failed(9, "stopped: the client went away"));
             assertThat(interrupted.get(20, TimeUnit.SECONDS))
                     .as("the interrupt is passed on")
                     .isTrue();
+            held.release();
             assertThat(read(pool, "SELECT 3", Duration.ZERO)).hasSize(1);
         }
     }
@@ -151,15 +149,10 @@ class ReaderPoolPropertyTest {
     void theDeadlineRunsWhileAReadWaits() throws Exception {
         try (var pool = pool(1, 4);
                 var held = new Held(pool)) {
-            var late = new CompletableFuture<List<StatementResult>>();
-            var client = Thread.ofVirtual().start(() -> late.complete(read(pool, "SELECT 1", Duration.ofMillis(1))));
-            Eventually.await(() -> client.getState() == Thread.State.WAITING); // it is in the queue
-            var asked = System.nanoTime();
-            Eventually.await(
-                    () -> System.nanoTime() - asked > Duration.ofMillis(2).toNanos());
-            held.release();
+            assertThat(read(pool, "SELECT 1", Duration.ofMillis(1))).containsExactly(failed(9, "query timeout"));
 
-            assertThat(late.get(20, TimeUnit.SECONDS)).containsExactly(failed(9, "query timeout"));
+            assertThat(pool.busy()).as("answered before its turn").isOne();
+            held.release();
         }
     }
 
@@ -232,8 +225,9 @@ class ReaderPoolPropertyTest {
     }
 
     private ReaderPool pool(int readers, int queue) {
-        var config =
-                new EngineConfig(folder.resolve("db.sqlite"), readers, queue, 128 << 20, true, Duration.ofMillis(50));
+        var neverLong = Duration.ofHours(1);
+        var config = new EngineConfig(
+                folder.resolve("db.sqlite"), readers, queue, 128 << 20, true, Duration.ofMillis(50), neverLong);
         return ReaderPool.start(config, new ScriptCache(), false);
     }
 

@@ -43,7 +43,7 @@ class ReplacedFileTest {
             assertThat(received.engine.checkpoint()).isInstanceOf(Checkpoint.Done.class);
         }
         Files.copy(other.resolve("db.sqlite"), folder.resolve("received"));
-        engine = TestEngine.open(folder);
+        engine = TestEngine.withoutLongReads(folder);
         engine.execute("CREATE TABLE t(v)", "INSERT INTO t VALUES('old')");
     }
 

@@ -42,6 +42,15 @@ final class TestEngine implements AutoCloseable {
         return open(folder, PLAIN, 512);
     }
 
+    /// Opens one whose two readers stay taken however long their reads run.
+    static TestEngine withoutLongReads(Path folder) {
+        var config = new EngineConfig(
+                folder.resolve("db.sqlite"), 2, 16, 128 << 20, true, Duration.ofMillis(50), Duration.ofHours(1));
+        var opened = new TestEngine(SqliteEngine.open(config, PLAIN, 512));
+        opened.engine.raise(EntryCodec.VERSION);
+        return opened;
+    }
+
     static TestEngine atLevel(int level, Path folder) {
         var opened = new TestEngine(SqliteEngine.open(config(folder), PLAIN, 512));
         opened.engine.raise(level);
