@@ -46,6 +46,7 @@ class ReplayPropertyTest {
             "CREATE TABLE child(id INTEGER PRIMARY KEY, parent REFERENCES parent(id) ON DELETE CASCADE, luck DEFAULT (random()))",
             "CREATE TABLE names(name)",
             "CREATE TABLE steps(n)",
+            "CREATE VIRTUAL TABLE notes USING fts5(body); CREATE VIRTUAL TABLE boxes USING rtree(id, low, high)",
             "CREATE TRIGGER down AFTER INSERT ON steps WHEN new.n > 0 BEGIN INSERT INTO steps VALUES (new.n - 1); END");
 
     @TempDir
@@ -61,6 +62,7 @@ class ReplayPropertyTest {
     void aSnapshotAtAnyEntryAndTheTailEqualAFullReplayS4(long seed) throws Exception {
         var log = log(new SplittableRandom(seed));
         var whole = replay(temp.resolve("whole"), log, log.size());
+        assertThat(whole).as("-Drqlite.seed=%d", seed).contains("integrity ok");
 
         for (var at = 0; at < log.size(); at++) {
             assertThat(replay(temp.resolve("at-" + at), log, at))
@@ -138,7 +140,7 @@ class ReplayPropertyTest {
     private static String statement(RandomGenerator random) {
         var n = random.nextInt(8);
         var onOff = random.nextBoolean() ? "ON" : "OFF";
-        return switch (random.nextInt(16)) {
+        return switch (random.nextInt(19)) {
             case 0 -> "PRAGMA foreign_keys = " + onOff;
             case 1 -> "PRAGMA recursive_triggers = " + onOff;
             case 2 -> "PRAGMA case_sensitive_like = " + onOff;
@@ -152,6 +154,10 @@ class ReplayPropertyTest {
             case 12 -> "INSERT INTO names SELECT count(*) FROM names WHERE name LIKE 'AB%'";
             case 13 -> "INSERT INTO names VALUES (last_insert_rowid() || ' ' || changes())";
             case 14 -> "INSERT OR FAIL INTO parent(id) VALUES (100 + " + n + "), (" + n + ")";
+            case 15, 16 ->
+                "SAVEPOINT s; INSERT INTO notes VALUES ('red " + n + "'); ANALYZE; INSERT INTO notes VALUES ('green');"
+                        + " RELEASE s";
+            case 17 -> "INSERT INTO boxes VALUES (NULL, 0, " + n + "); CREATE TABLE IF NOT EXISTS names(name)";
             default -> "VACUUM";
         };
     }
@@ -165,7 +171,10 @@ class ReplayPropertyTest {
                     "SELECT 'parent ' || id || ' ' || made FROM parent ORDER BY id",
                     "SELECT 'child ' || id || ' ' || parent || ' ' || luck FROM child ORDER BY id",
                     "SELECT 'name ' || rowid || ' ' || name FROM names ORDER BY rowid",
-                    "SELECT 'step ' || rowid || ' ' || n FROM steps ORDER BY rowid")) {
+                    "SELECT 'step ' || rowid || ' ' || n FROM steps ORDER BY rowid",
+                    "SELECT 'note ' || id || ' ' || hex(block) FROM notes_data ORDER BY id",
+                    "SELECT 'box ' || id || ' ' || high FROM boxes ORDER BY id",
+                    "SELECT 'integrity ' || integrity_check FROM pragma_integrity_check")) {
                 try (var rows = statement.executeQuery(sql)) {
                     while (rows.next()) lines.add(rows.getString(1));
                 }

@@ -45,6 +45,9 @@ class GroupingPropertyTest {
         var requests = new RandomRequests(seed).next(REQUESTS);
         var alone = run(engines.getFirst(), requests, seed);
         var database = engines.getFirst().dump();
+        assertThat(engines.getFirst().rows("PRAGMA integrity_check"))
+                .as("seed %s", seed)
+                .containsExactly("ok");
         for (var engine : engines.subList(1, engines.size())) {
             var answers = run(engine, requests, seed);
             for (var i = 0; i < requests.size(); i++) {

@@ -33,8 +33,9 @@ final class RandomRequests {
         "CREATE INDEX small_k ON small(k)",
     };
 
-    /// Keeps changes in memory until a transaction ends.
-    static final String VIRTUAL_TABLE = "CREATE VIRTUAL TABLE found USING fts5(body)";
+    /// Creates virtual tables, which keep changes in memory until a transaction ends.
+    static final String VIRTUAL_TABLE = "CREATE VIRTUAL TABLE found USING fts5(body);"
+            + " CREATE VIRTUAL TABLE found4 USING fts4(body); CREATE VIRTUAL TABLE boxes USING rtree(id, low, high)";
 
     /// Its constraint is looked at only when a transaction commits.
     static final String DEFERRED_TABLE =
@@ -96,9 +97,27 @@ final class RandomRequests {
             case 27 -> "INSERT INTO found VALUES('word " + v + "'), ('words " + n + "')";
             case 28 -> "INSERT INTO counted(last) SELECT rowid FROM found WHERE found MATCH 'word' LIMIT 3";
             case 24 -> "DELETE FROM child WHERE parent % 3 = " + v % 3;
+            case 36, 37, 38 -> aroundSchemaChange(v, n);
             case 29, 30, 31, 32, 33, 34, 35 -> planned(n);
             default -> "INSERT INTO t VALUES(NULL, 'v" + random.nextInt(2000) + "', " + n + ")";
         };
+    }
+
+    /// The writer reads the schema anew while a virtual table has changes in memory.
+    private String aroundSchemaChange(int v, int n) {
+        var change = switch (random.nextInt(5)) {
+            case 0, 1 -> "INSERT INTO found VALUES('word " + v + "')";
+            case 2 -> "INSERT INTO found4 VALUES('word " + v + "')";
+            case 3 -> "DELETE FROM found WHERE rowid = (SELECT min(rowid) FROM found)";
+            default -> "INSERT INTO boxes VALUES(NULL, " + v + ", " + (v + n) + ")";
+        };
+        var between = switch (random.nextInt(4)) {
+            case 0 -> "ANALYZE";
+            case 1 -> "PRAGMA optimize";
+            case 2 -> "CREATE TABLE IF NOT EXISTS t(a)";
+            default -> "SAVEPOINT w; ANALYZE small; ROLLBACK TO w";
+        };
+        return "SAVEPOINT v; " + change + "; " + between + "; " + change + "; RELEASE v";
     }
 
     /// What becomes of these hangs on the plan, and the plan on statistics.

@@ -34,6 +34,9 @@ class ReplayPropertyTest {
         var part = Files.createDirectory(folder.resolve("part"));
         try (var engine = fresh(whole, 64)) {
             engine.apply(requests);
+            assertThat(engine.rows("PRAGMA integrity_check"))
+                    .as("seed %s", seed)
+                    .containsExactly("ok");
             for (var snapshot = 0; snapshot < 3; snapshot++) {
                 var at = random.nextInt(requests.size());
                 var state = applyAndClose(

@@ -91,6 +91,9 @@ class DivergenceIT {
                     .as("the programs have written")
                     .isGreaterThan(before + BATCH);
             cluster.checkVerified();
+            // equal nodes may all be damaged alike
+            assertThat(cluster.leader().query("PRAGMA integrity_check", ReadLevel.LINEARIZABLE))
+                    .isEqualTo(List.of(List.of("ok")));
             checkNoDateOfTheMachine(Dump.of(cluster.node(1)));
         } catch (InterruptedException e) {
             throw new AssertionError(replay, e);

@@ -53,7 +53,8 @@ record RandomProgram(List<Request> requests) {
     }
 
     private static String statement(RandomGenerator random) {
-        return switch (random.nextInt(29)) {
+        return switch (random.nextInt(32)) {
+            case 29, 30, 31 -> virtualTable(random);
             case 24, 25, 26, 27, 28 -> planned(random);
             case 0 -> createTable(random);
             case 1 -> "DROP TABLE IF EXISTS " + table(random);
@@ -87,6 +88,15 @@ record RandomProgram(List<Request> requests) {
                 "BEGIN; INSERT INTO %s (a) VALUES (%s); %s"
                         .formatted(table(random), expression(random), random.nextBoolean() ? "COMMIT" : "ROLLBACK");
         };
+    }
+
+    /// The schema is read anew while a virtual table has changes in memory.
+    private static String virtualTable(RandomGenerator random) {
+        var module = List.of("fts5", "fts5", "fts4", "rtree").get(random.nextInt(4));
+        var insert = "INSERT INTO in_%s (a, b) VALUES (%d, 100)".formatted(module, random.nextInt(100));
+        var between = List.of("ANALYZE", "PRAGMA optimize", createTable(random)).get(random.nextInt(3));
+        return "CREATE VIRTUAL TABLE IF NOT EXISTS in_%1$s USING %1$s(id, a, b); SAVEPOINT v; %2$s; %3$s; %2$s; RELEASE v"
+                .formatted(module, insert, between);
     }
 
     /// What becomes of these hangs on the plan, and the plan on statistics.
