@@ -57,7 +57,7 @@ class EntryCodecTest {
                 .isInstanceOfSatisfying(
                         UnknownEntryException.class,
                         e -> assertThat(e.version()).isEqualTo(7))
-                .hasMessage("entry of version 7 needs a later release, this one knows version 3");
+                .hasMessage("entry of version 7 needs a later release, this one knows version 4");
     }
 
     @Test

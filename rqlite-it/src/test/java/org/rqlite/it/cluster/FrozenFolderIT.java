@@ -24,6 +24,7 @@ class FrozenFolderIT {
                 "format-2/one-killed",
                 "format-2/three-killed",
                 "format-3/one-killed",
+                "format-4/one-killed",
             })
     void foldersOfEarlierBuildsOpenWhole(String name) {
         try (var cluster = FrozenCluster.thaw(name)) {
