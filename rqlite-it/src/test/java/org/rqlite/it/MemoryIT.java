@@ -88,6 +88,37 @@ class MemoryIT {
         }
     }
 
+    @Test
+    void anAggregateWithoutAnEndIsStoppedAndItsMemoryGoesBack() throws Exception {
+        try (var node = new TestNode(temp.resolve("data")).start("-Xmx96m")) {
+            assertServes(node);
+            var before = memoryMegabytes(node, "VmRSS:");
+            var sql = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n)"
+                    + " SELECT json_group_array(hex(zeroblob(50000 + i % 2))) FROM n";
+
+            for (var times = 0; times < 2; times++) {
+                assertThat(node.client().send("/db/query", "[\"" + sql + "\"]").body())
+                        .contains("stopped: the statement needs more than");
+            }
+
+            assertThat(mostMemoryMegabytes(node) - before).isLessThan(2048 + 256);
+            assertThat(memoryMegabytes(node, "VmRSS:") - before).isLessThan(128);
+            assertServes(node);
+        }
+    }
+
+    @Test
+    void aValueLargerThanTheHeapFailsItsRead() {
+        try (var node = new TestNode(temp.resolve("data")).start("-Xmx96m")) {
+            assertThat(node.client()
+                            .send("/db/query", "[\"SELECT zeroblob(120000000)\"]")
+                            .body())
+                    .contains("string or blob too big: this node reads values of up to");
+
+            assertServes(node);
+        }
+    }
+
     /// What `docs/operating/container.md` calls the least.
     @Test
     void halfAGigabyteIsEnoughToServeBackUpAndLoad() throws Exception {
@@ -118,9 +149,12 @@ class MemoryIT {
     }
 
     private static long mostMemoryMegabytes(TestNode node) throws IOException {
+        return memoryMegabytes(node, "VmHWM:");
+    }
+
+    private static long memoryMegabytes(TestNode node, String key) throws IOException {
         try (var lines = Files.lines(Path.of("/proc/" + node.pid() + "/status"))) {
-            var most =
-                    lines.filter(line -> line.startsWith("VmHWM:")).findFirst().orElseThrow();
+            var most = lines.filter(line -> line.startsWith(key)).findFirst().orElseThrow();
             return Long.parseLong(most.replaceAll("\\D", "")) / 1024;
         }
     }
