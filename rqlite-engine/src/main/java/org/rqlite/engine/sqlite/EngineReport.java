@@ -11,11 +11,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
 import org.rqlite.api.Diagnostic;
 
-/// What `/status` tells of the database, read over a connection of its own so that it waits for no query.
+/// What `/status` and `/readyz` tell of the database, read over a connection of its own that waits for no query.
 final class EngineReport implements AutoCloseable {
     private static final List<String> MEMORY = List.of(
             "max_page_count",
@@ -46,6 +47,18 @@ final class EngineReport implements AutoCloseable {
 
     List<String> compileOptions() {
         return compileOptions;
+    }
+
+    /// Asks the database the simplest question.
+    ///
+    /// @return why there was no answer; empty if there was one
+    Optional<String> probe() {
+        try {
+            texts("SELECT 1");
+            return Optional.empty();
+        } catch (SqliteException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
     }
 
     /// The facts as they are now.
@@ -149,6 +162,11 @@ final class EngineReport implements AutoCloseable {
 
     @Override
     public void close() {
-        connection.close();
+        lock.lock();
+        try {
+            connection.close();
+        } finally {
+            lock.unlock();
+        }
     }
 }
