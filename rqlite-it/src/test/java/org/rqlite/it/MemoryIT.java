@@ -93,8 +93,10 @@ class MemoryIT {
         try (var node = new TestNode(temp.resolve("data")).start("-Xmx96m")) {
             assertServes(node);
             var before = memoryMegabytes(node, "VmRSS:");
+            // three, because SQLite itself drops a text that outgrows 2 GB
             var sql = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n)"
-                    + " SELECT json_group_array(hex(zeroblob(50000 + i % 2))) FROM n";
+                    + " SELECT json_group_array(v), json_group_array(v || 1), json_group_array(v || 2)"
+                    + " FROM (SELECT hex(zeroblob(50000)) AS v FROM n)";
 
             for (var times = 0; times < 2; times++) {
                 assertThat(node.client().send("/db/query", "[\"" + sql + "\"]").body())

@@ -24,6 +24,7 @@ final class Reader implements AutoCloseable {
     private static final Logger LOG = System.getLogger(Reader.class.getName());
     private static final String READS_SCHEMA = "SELECT count(*) FROM sqlite_schema";
     private static final int TOO_BIG = 18; // SQLITE_TOOBIG
+    private static final Set<String> MAKE_BLOBS = Set.of("zeroblob", "randomblob");
     private static final int INTERVAL = 1000; // steps between two looks at the clock
     private static final String PAGES_IN_USE =
             "SELECT page_count - freelist_count FROM pragma_page_count, pragma_freelist_count";
@@ -233,7 +234,8 @@ final class Reader implements AutoCloseable {
                 refuse(statement, results);
                 return;
             }
-            if (i == last) step(statement, values, results);
+            if (i == last && script.callsAnyOf(MAKE_BLOBS)) stepWithinMemory(statement, values, results);
+            else if (i == last) step(statement, values, results);
             else statements.give(statement.text(), compile(statement.text()));
         }
         if (script.isBlank() || last == script.statements().size()) noRows(results);
@@ -254,6 +256,31 @@ final class Reader implements AutoCloseable {
         } catch (SqliteException _) {
             connection.run(READS_SCHEMA);
             return statements.take(sql);
+        }
+    }
+
+    /// SQLite cannot be interrupted while it computes one row. So the columns of a statement that makes values of any
+    /// size share the memory limit, half of which is left for copies.
+    private void stepWithinMemory(SqlStatement statement, @Nullable Object[] values, ResultSink results) {
+        var compiled = compile(statement.text());
+        var columns = Math.max(1, compiled.columnCount());
+        statements.give(statement.text(), compiled);
+        var share = MemoryGauge.growthMax() / 2 / columns;
+        if (share >= Math.min(valueSizeMax, largeValues.valueBytesMax())) {
+            step(statement, values, results);
+            return;
+        }
+        connection.limit(SqliteConnection.Limit.LENGTH, (int) share);
+        try {
+            step(statement, values, results);
+        } catch (SqliteException e) {
+            if (e.primaryCode() != TOO_BIG) throw e;
+            results.failed(
+                    e.code(),
+                    e.getMessage() + ": each of " + columns + " columns may take " + share
+                            + " bytes of memory; select fewer or smaller values");
+        } finally {
+            limitValuesToHeap();
         }
     }
 

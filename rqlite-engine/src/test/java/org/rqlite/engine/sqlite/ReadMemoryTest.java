@@ -78,6 +78,23 @@ class ReadMemoryTest {
     }
 
     @Test
+    void aRowOfManyHugeValuesFailsBeforeItIsComputed() {
+        try (var reader = Reader.open(TestEngine.config(folder), new ScriptCache(), false, new LargeValues(600 * MB))) {
+            var sink = new RecordingSink();
+
+            reader.read(request("SELECT " + "zeroblob(30000000), ".repeat(39) + "1"), ReadLimit.NONE, sink);
+            reader.read(request("SELECT length(zeroblob(30000000))"), ReadLimit.NONE, sink);
+
+            assertThat(sink.results.getFirst())
+                    .isEqualTo(failed(
+                            18,
+                            "string or blob too big: each of 40 columns may take " + MemoryGauge.growthMax() / 80
+                                    + " bytes of memory; select fewer or smaller values"));
+            assertThat(sink.results.getLast()).isInstanceOf(Selected.class);
+        }
+    }
+
+    @Test
     void aValueThatTheHeapCannotHoldFailsItsStatement() {
         try (var reader = Reader.open(TestEngine.config(folder), new ScriptCache(), false, new LargeValues(6 * MB))) {
             var sink = new RecordingSink();
