@@ -41,8 +41,8 @@ final class LargeValues {
         var before = heldBytes.getAndAdd(bytes);
         if (before == ownBytes || before + bytes <= heapBytes / 4) return;
         release(bytes);
-        throw new OverloadedException("too many large values are being read at once, limit_mb=" + (heapBytes / 4 >> 20)
-                + "; try again later, or give the node a larger heap with -Xmx");
+        throw new OverloadedException("too many large values are being read at once, limit_mb="
+                + ((heapBytes / 4) >> 20) + "; try again later, or give the node a larger heap with -Xmx");
     }
 
     void release(long bytes) {
