@@ -425,6 +425,13 @@ public final class SqliteEngine implements AutoCloseable {
         return connections.report().version();
     }
 
+    /// Asks the database the simplest question, without waiting for any read.
+    ///
+    /// @return why there was no answer; empty if there was one
+    public Optional<String> probe() {
+        return settled().report().probe();
+    }
+
     /// How the SQLite library was built.
     ///
     /// @return its options without the prefix `SQLITE_`

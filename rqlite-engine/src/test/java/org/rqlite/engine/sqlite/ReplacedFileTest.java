@@ -83,6 +83,20 @@ class ReplacedFileTest {
     }
 
     @Test
+    void theProbeAnswersWhileAllReadersAreTakenAndAfterTheFileWasReplaced() throws Exception {
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (var i = 0; i < 2; i++) threads.execute(() -> engine.query(ENDLESS));
+            while (engine.busyReaders() < 2) Thread.onSpinWait();
+
+            var beside = engine.engine.probe();
+            engine.engine.replace("a later snapshot", this::swap);
+
+            assertThat(beside).isEmpty();
+            assertThat(engine.engine.probe()).isEmpty();
+        }
+    }
+
+    @Test
     void readsNeverFailWhileTheFileIsReplacedAgainAndAgain() throws Exception {
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             var readers = new ArrayList<Future<Integer>>();

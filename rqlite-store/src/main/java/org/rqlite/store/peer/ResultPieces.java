@@ -17,6 +17,10 @@ final class ResultPieces implements ResultSink {
     /// Longest event, which is one row. SQLite's own limit is a little below for each value.
     static final int EVENT_BYTES_MAX = 1 << 30;
 
+    /// Longest row that this node sends. Both nodes hold several copies of it.
+    private static final long ROW_BYTES_MAX =
+            Math.min(EVENT_BYTES_MAX - 64, Runtime.getRuntime().maxMemory() / 8);
+
     static final int EXECUTED = 1;
     static final int FAILED = 2;
     static final int COLUMNS = 3;
@@ -120,8 +124,9 @@ final class ResultPieces implements ResultSink {
     }
 
     private void putRun(int tag, byte[] run, int start) {
-        if ((long) out.size() - start + run.length > EVENT_BYTES_MAX - 64) {
-            throw new RequestTooLargeException("a row of more than " + EVENT_BYTES_MAX + " bytes cannot be forwarded");
+        if ((long) out.size() - start + run.length > ROW_BYTES_MAX) {
+            throw new RequestTooLargeException("a row of more than " + ROW_BYTES_MAX
+                    + " bytes cannot be forwarded: select less, or send the request to the leader");
         }
         out.put(tag);
         out.putRun(run); // a text's bytes as SQLite has them, malformed or not

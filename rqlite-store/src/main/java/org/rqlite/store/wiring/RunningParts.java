@@ -23,7 +23,6 @@ import org.rqlite.store.request.LeaderSearch;
 import org.rqlite.store.request.RequestRegistry;
 import org.rqlite.store.request.SlowLog;
 import org.rqlite.store.room.SortGuard;
-import org.rqlite.store.status.DatabaseProbe;
 import org.rqlite.store.verify.Verifier;
 import org.rqlite.store.verify.VerifyCounters;
 
@@ -132,8 +131,8 @@ record RunningParts(
 
     private static Readiness readiness(ReadLevels levels, StorageParts parts) {
         if (levels.isRestoring()) return new Readiness.StoreNotReady();
-        return new DatabaseProbe(parts.engine())
-                .failure()
+        return parts.engine()
+                .probe()
                 .<Readiness>map(Readiness.DatabaseNotOk::new)
                 .orElseGet(Readiness.Ready::new);
     }
