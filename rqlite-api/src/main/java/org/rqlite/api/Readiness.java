@@ -4,7 +4,14 @@ package org.rqlite.api;
 /// Whether a node can serve, and if not, what it waits for.
 public sealed interface Readiness {
     /// Serves reads and writes.
-    record Ready() implements Readiness {}
+    ///
+    /// @param warning what delays writes at the moment; empty if nothing does
+    record Ready(String warning) implements Readiness {
+        /// Without a warning.
+        public Ready() {
+            this("");
+        }
+    }
 
     /// No leader is known, or the store is not open.
     ///

@@ -53,9 +53,8 @@ final class GroupApplier {
             ResultCodes.haltIfBroken(e);
             throw new IllegalStateException(
                     "unexpected error of SQLite, code=" + e.code() + " error=" + e.getMessage(), e);
-        } finally {
-            runner.end();
         }
+        runner.end(); // not after a failure: the node's last message names the statement
         writer.checkNotStopped(); // an interruption may have passed for the failure of a request
         return results;
     }

@@ -122,7 +122,9 @@ final class ClusterEndpoint {
         var caughtUp = sync ? "\n[+]sync ok" : "";
         var storeOk = "[+]node ok\n[+]leader ok\n[+]store ok";
         switch (services.get().cluster().readiness(sync, parameters.timeout())) {
-            case Readiness.Ready _ -> exchange.text(Status.OK_200, storeOk + caughtUp + "\n[+]db ok");
+            case Readiness.Ready(var warning) ->
+                exchange.text(
+                        Status.OK_200, storeOk + caughtUp + "\n[+]db ok" + (warning.isEmpty() ? "" : "\n" + warning));
             case Readiness.NoLeader missing ->
                 notReady(exchange, "[+]node ok\n[+]leader does not exist", missing.reason());
             case Readiness.LeaderUnreachable missing ->

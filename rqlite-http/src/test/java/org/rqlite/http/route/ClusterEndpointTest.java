@@ -117,6 +117,11 @@ class ClusterEndpointTest {
                         "?sync",
                         200,
                         "[+]node ok\n[+]leader ok\n[+]store ok\n[+]sync ok\n[+]db ok"),
+                Arguments.of(
+                        new Readiness.Ready("still applying entry 7"),
+                        "",
+                        200,
+                        "[+]node ok\n[+]leader ok\n[+]store ok\n[+]db ok\nstill applying entry 7"),
                 Arguments.of(new Readiness.NoLeader(""), "", 503, "[+]node ok\n[+]leader does not exist"),
                 Arguments.of(new Readiness.NoLeader(""), "?noleader", 200, "[+]node ok"),
                 Arguments.of(

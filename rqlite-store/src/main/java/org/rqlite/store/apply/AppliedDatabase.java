@@ -12,14 +12,23 @@ import org.rqlite.engine.log.Position;
 import org.rqlite.engine.log.ReplicatedRecord;
 import org.rqlite.engine.log.RequestResult;
 import org.rqlite.engine.log.TermIndex;
+import org.rqlite.engine.sqlite.Applying;
 
-/// The database as the log drives it. One thread at a time, but for [#walBytes()] and [#forceWal()].
+/// The database as the log drives it. One thread at a time, unless a method says otherwise.
 public interface AppliedDatabase {
     /// Applies requests and commits them.
     ///
     /// @param requests in log order
     /// @return one result a request, in order; committed here
     List<RequestResult> apply(List<LoggedRequest> requests);
+
+    /// The statement that [#apply] runs, or ran last before it threw. Any thread.
+    default Optional<Applying> applying() {
+        return Optional.empty();
+    }
+
+    /// Makes [#apply] throw [org.rqlite.engine.sqlite.ApplyStoppedException] soon. Any thread.
+    default void stopApplying() {}
 
     /// Applies what follows by the rules of a feature level, and brings the database into the state that they ask for.
     ///

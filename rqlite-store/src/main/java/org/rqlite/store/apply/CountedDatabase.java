@@ -12,6 +12,7 @@ import org.rqlite.engine.log.Position;
 import org.rqlite.engine.log.ReplicatedRecord;
 import org.rqlite.engine.log.RequestResult;
 import org.rqlite.engine.log.TermIndex;
+import org.rqlite.engine.sqlite.Applying;
 
 /// A database whose work is counted and timed.
 ///
@@ -24,6 +25,16 @@ public record CountedDatabase(AppliedDatabase database, DatabaseCounters counter
         var results = database.apply(requests);
         counters.applied(requests, results, System.nanoTime() - begun);
         return results;
+    }
+
+    @Override
+    public Optional<Applying> applying() {
+        return database.applying();
+    }
+
+    @Override
+    public void stopApplying() {
+        database.stopApplying();
     }
 
     @Override

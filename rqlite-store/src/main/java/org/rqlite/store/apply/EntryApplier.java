@@ -8,6 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.rqlite.engine.log.ConnectionState;
 import org.rqlite.engine.log.Entry;
 import org.rqlite.engine.log.EntryCodec;
@@ -16,6 +18,7 @@ import org.rqlite.engine.log.LoggedRequest;
 import org.rqlite.engine.log.ReplicatedRecord;
 import org.rqlite.engine.log.RequestResult;
 import org.rqlite.engine.log.TermIndex;
+import org.rqlite.store.LogPosition;
 
 /// Turns committed entries into changes of the database and of the replicated record: the state machine proper.
 ///
@@ -27,6 +30,9 @@ public final class EntryApplier {
     private final BatchResults results;
     private final InstantSource clock;
     private final AppliedState state;
+    private final Function<RequestGroup, List<RequestResult>> runner;
+    private volatile @Nullable RequestGroup current; // null between two calls of `apply`
+    private Optional<ApplyPosition> failedAt = Optional.empty();
     private volatile TermIndex clean; // what the main file is known to hold (I3)
     private volatile TermIndex told; // the snapshot that Ratis knows of: earlier than `clean` behind a load
 
@@ -37,6 +43,20 @@ public final class EntryApplier {
             BatchResults results,
             InstantSource clock,
             AppliedState state) {
+        this(database, uploads, results, clock, state, group -> database.apply(group.requests()));
+    }
+
+    /// For a recovery, which may leave requests out. A member of a cluster never does (A14).
+    ///
+    /// @param runner takes the place of [AppliedDatabase#apply]
+    public EntryApplier(
+            AppliedDatabase database,
+            UploadFile uploads,
+            BatchResults results,
+            InstantSource clock,
+            AppliedState state,
+            Function<RequestGroup, List<RequestResult>> runner) {
+        this.runner = runner;
         this.database = database;
         this.uploads = uploads;
         this.results = results;
@@ -49,6 +69,21 @@ public final class EntryApplier {
     /// The state as of the last group; any thread. A read that begins after this sees all of it (I4).
     public Applied applied() {
         return state.get();
+    }
+
+    /// What is being applied; empty between two calls of [#apply]. Any thread.
+    public Optional<ApplyPosition> position() {
+        return Optional.ofNullable(current).map(group -> group.locate(database.applying()));
+    }
+
+    /// What was being applied when [#apply] threw.
+    public Optional<ApplyPosition> failedAt() {
+        return failedAt;
+    }
+
+    /// See [AppliedDatabase#stopApplying()]; any thread.
+    void stop() {
+        database.stopApplying();
     }
 
     /// The last entry in the main file; any thread.
@@ -68,6 +103,17 @@ public final class EntryApplier {
                 ? all
                 : all.stream().filter(item -> item.at().index() > from).toList();
         if (items.isEmpty()) return;
+        try {
+            applyNew(items);
+        } catch (IOException | RuntimeException | Error e) {
+            failedAt = position();
+            throw e;
+        } finally {
+            current = null;
+        }
+    }
+
+    private void applyNew(List<CommittedEntry> items) throws IOException {
         var group = new Group(applied().record());
         var ends = new int[items.size()]; // where the results of each item end
         for (var i = 0; i < items.size(); i++) {
@@ -85,6 +131,7 @@ public final class EntryApplier {
     private final class Group {
         private Optional<ReplicatedRecord> record;
         private List<LoggedRequest> requests = new ArrayList<>(); // read, not yet run
+        private List<LogPosition> positions = new ArrayList<>(); // one for each of them
         private final List<RequestResult> outcomes = new ArrayList<>();
         private Optional<TermIndex> clean = Optional.empty(); // the last load
 
@@ -100,9 +147,19 @@ public final class EntryApplier {
             return EntryApplier.founded(record);
         }
 
+        void add(TermIndex at, List<LoggedRequest> batch) {
+            requests.addAll(batch);
+            for (var number = 1; number <= batch.size(); number++)
+                positions.add(new LogPosition(at.index() + 1, number));
+        }
+
         void run() {
             if (requests.isEmpty()) return;
-            var done = database.apply(requests);
+            var reading = current;
+            var running = new RequestGroup(positions.getFirst().index(), requests, positions);
+            current = running;
+            var done = runner.apply(running);
+            current = reading;
             if (done.size() != requests.size()) {
                 throw new IllegalStateException(done.size() + " results for " + requests.size() + " requests");
             }
@@ -110,6 +167,7 @@ public final class EntryApplier {
             var ran = requests;
             record = record.map(r -> after(r, ran));
             requests = new ArrayList<>();
+            positions = new ArrayList<>();
         }
     }
 
@@ -160,11 +218,12 @@ public final class EntryApplier {
 
     /// Reads one entry into the group.
     private void read(CommittedEntry item, Group group) throws IOException {
+        current = new RequestGroup(item.at().index() + 1, List.of(), List.of());
         var bytes = new byte[item.data().remaining()]; // texts are read faster from an array
         item.data().duplicate().get(bytes);
         switch (EntryCodec.decode(ByteBuffer.wrap(bytes))) {
-            case Entry.Batch(var added) -> group.requests.addAll(added);
-            case Entry.Chunk chunk -> group.record = Optional.of(piece(chunk, group.founded(), group.requests));
+            case Entry.Batch(var added) -> group.add(item.at(), added);
+            case Entry.Chunk chunk -> group.record = Optional.of(piece(item.at(), chunk, group));
             case Entry.Abort(var upload) -> group.record = Optional.of(aborted(group.founded(), upload));
             case Entry.Load load -> load(item.at(), load, group);
             case Entry.Check(var from) -> {
@@ -214,8 +273,8 @@ public final class EntryApplier {
         return with(r, ConnectionState.founding(r.foreignKeysAtFounding()), r.lastTimeMillis(), r.upload());
     }
 
-    private ReplicatedRecord piece(Entry.Chunk chunk, ReplicatedRecord record, List<LoggedRequest> requests)
-            throws IOException {
+    private ReplicatedRecord piece(TermIndex at, Entry.Chunk chunk, Group group) throws IOException {
+        var record = group.founded();
         var open = record.upload().filter(upload -> upload.id().equals(chunk.upload()));
         if (chunk.number() > 0
                 && open.filter(u -> u.received() == chunk.number() && u.of() == chunk.of())
@@ -233,7 +292,7 @@ public final class EntryApplier {
         var whole = uploads.content(chunk.upload());
         uploads.delete(chunk.upload());
         switch (EntryCodec.decode(ByteBuffer.wrap(whole))) {
-            case Entry.Batch(var added) -> requests.addAll(added);
+            case Entry.Batch(var added) -> group.add(at, added);
             case Entry.Chunk _, Entry.Abort _, Entry.Load _, Entry.Check _, Entry.RecordChange _ ->
                 throw new EntryFormatException("upload " + chunk.upload() + " holds no requests");
         }

@@ -15,6 +15,7 @@ import org.rqlite.engine.log.RecordCodec;
 import org.rqlite.engine.log.ReplicatedRecord;
 import org.rqlite.engine.log.RequestResult;
 import org.rqlite.engine.log.TermIndex;
+import org.rqlite.engine.sqlite.Applying;
 import org.rqlite.engine.sqlite.Checkpoint;
 import org.rqlite.engine.sqlite.EngineConfig;
 import org.rqlite.engine.sqlite.SqliteEngine;
@@ -51,6 +52,16 @@ public final class SqliteDatabase implements AppliedDatabase {
     @Override
     public List<RequestResult> apply(List<LoggedRequest> requests) {
         return engine.apply(requests);
+    }
+
+    @Override
+    public Optional<Applying> applying() {
+        return engine.applying();
+    }
+
+    @Override
+    public void stopApplying() {
+        engine.stopApplying();
     }
 
     @Override

@@ -4,6 +4,7 @@ package org.rqlite.store.apply;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
@@ -11,6 +12,7 @@ import org.rqlite.api.Halt;
 import org.rqlite.engine.log.EntryFormatException;
 import org.rqlite.engine.log.TermIndex;
 import org.rqlite.engine.log.UnknownEntryException;
+import org.rqlite.engine.sqlite.ApplyStoppedException;
 import org.rqlite.engine.sqlite.BrokenDatabaseException;
 import org.rqlite.store.wait.Deadlines;
 import org.rqlite.store.wait.IndexSignal;
@@ -25,6 +27,7 @@ public final class StateMachine {
     private final Halt halt;
     private final IndexSignal signal = new IndexSignal(() -> applied().at().index());
     private volatile boolean broken; // nothing is applied any more, the process is about to end
+    private volatile boolean stopped; // likewise, but because the node was asked to stop
 
     public StateMachine(EntryApplier applier, Halt halt) {
         this.applier = applier;
@@ -74,7 +77,8 @@ public final class StateMachine {
     public OptionalLong snapshot() {
         if (broken) return OptionalLong.empty();
         try {
-            return queue.exclusively(applier::snapshot);
+            // asked again: the entry that it waited for may have been given up halfway
+            return queue.exclusively(() -> broken ? OptionalLong.empty() : applier.snapshot());
         } catch (Exception e) {
             broken(e);
             return OptionalLong.empty();
@@ -94,6 +98,18 @@ public final class StateMachine {
     /// From now on nothing is applied and no snapshot is taken, as if the process had been killed.
     public void abandon() {
         broken = true;
+    }
+
+    /// The same, and the statement that runs is interrupted. Any thread.
+    void stop() {
+        stopped = true;
+        abandon();
+        applier.stop();
+    }
+
+    /// What is being applied; empty if nothing is. Any thread.
+    public Optional<ApplyPosition> position() {
+        return applier.position();
     }
 
     /// Stops applying and lets go of what waits: a snapshot that holds it was received (S10). Returns once
@@ -130,8 +146,12 @@ public final class StateMachine {
         }
         try {
             applier.apply(items);
+        } catch (ApplyStoppedException e) {
+            stop();
+            fail(items, e);
+            return;
         } catch (IOException | RuntimeException | Error e) {
-            broken(e);
+            applier.failedAt().ifPresentOrElse(position -> broken(e, position), () -> broken(e));
             fail(items, e);
             return;
         }
@@ -140,9 +160,23 @@ public final class StateMachine {
     }
 
     private void broken(Throwable cause) {
+        halt(cause, "after entry " + (applied().at().index() + 1) + ": " + cause.getMessage());
+    }
+
+    private void broken(Throwable cause, ApplyPosition position) {
+        halt(cause, "at " + position.text() + ": " + cause.getMessage() + cure(reason(cause), position));
+    }
+
+    private void halt(Throwable cause, String detail) {
         broken = true;
-        halt.halt(
-                reason(cause), "cannot apply the log after entry " + applied().at() + ": " + cause.getMessage(), cause);
+        halt.halt(reason(cause), "cannot apply the log " + detail, cause);
+    }
+
+    /// Any request may meet a full disk, and the other nodes may have applied it, so skipping it comes last.
+    private static String cure(Halt.Reason reason, ApplyPosition position) {
+        if (!position.isInRequest() || (reason != Halt.Reason.DISK && reason != Halt.Reason.DEFECT)) return "";
+        return "; check this node's disk and memory, and start it again; only if every node fails at this request, "
+                + position.lastResort();
     }
 
     private static Halt.Reason reason(Throwable cause) {
@@ -155,7 +189,12 @@ public final class StateMachine {
         };
     }
 
-    private static void fail(List<CommittedEntry> items, Throwable cause) {
-        items.forEach(item -> item.done().completeExceptionally(cause));
+    /// Ratis logs an error for each future that fails, and a stop is no error. Neither a client's result nor the
+    /// applied index comes from these futures.
+    private void fail(List<CommittedEntry> items, Throwable cause) {
+        for (var item : items) {
+            if (stopped) item.done().complete(null);
+            else item.done().completeExceptionally(cause);
+        }
     }
 }

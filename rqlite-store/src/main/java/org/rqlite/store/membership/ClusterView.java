@@ -131,6 +131,11 @@ public final class ClusterView implements Cluster {
 
     @Override
     public Readiness readiness(boolean sync, Duration timeout) {
+        var readiness = check(sync, timeout);
+        return node.applying().map(stay -> stay.explain(readiness)).orElse(readiness);
+    }
+
+    private Readiness check(boolean sync, Duration timeout) {
         if (forming.isDismissed()) {
             return new Readiness.NoLeader(waitingFor("this node was removed from the cluster"));
         }

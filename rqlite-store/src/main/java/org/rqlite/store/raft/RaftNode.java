@@ -21,6 +21,8 @@ import org.rqlite.engine.log.Entry;
 import org.rqlite.security.Tls;
 import org.rqlite.store.apply.Applied;
 import org.rqlite.store.apply.AppliedDatabase;
+import org.rqlite.store.apply.ApplyStop;
+import org.rqlite.store.apply.ApplyWatch;
 import org.rqlite.store.apply.EntryApplier;
 import org.rqlite.store.apply.StateMachine;
 import org.rqlite.store.apply.UploadFile;
@@ -57,7 +59,9 @@ public final class RaftNode implements AutoCloseable {
     private final GroupWatch groups;
     private final SnapshotRequests snapshots;
     private final RaftWatch watch;
+    private final ApplyWatch applyWatch = new ApplyWatch();
     private final AtomicBoolean closing = new AtomicBoolean();
+    private volatile boolean leftApplying;
 
     private RaftNode(Parts parts, RaftConfig config, Halt halt) throws IOException {
         this.config = config;
@@ -83,6 +87,7 @@ public final class RaftNode implements AutoCloseable {
         this.watch = RaftWatch.start(
                 List.of(
                         groups,
+                        () -> applyWatch.look(apply.position(), System.nanoTime()),
                         new FollowerWatch(
                                 server,
                                 parts.peers().addressOf(),
@@ -187,6 +192,13 @@ public final class RaftNode implements AutoCloseable {
     /// @return the state after the last group applied
     public Applied applied() {
         return apply.applied();
+    }
+
+    /// The entry that is being applied, and for how long.
+    ///
+    /// @return as of a tenth of a second ago; empty if none is
+    public Optional<ApplyWatch.Stay> applying() {
+        return applyWatch.stay();
     }
 
     /// Takes what is to enter the log.
@@ -367,16 +379,25 @@ public final class RaftNode implements AutoCloseable {
         apply.abandon();
     }
 
-    /// Ends the node: takes no more requests, takes a snapshot, stops Ratis. May be called twice.
+    /// Whether [#close()] gave up waiting for the applier, which still uses the database.
+    public boolean hasLeftApplying() {
+        return leftApplying;
+    }
+
+    /// Ends the node: takes no more requests, takes a snapshot, stops Ratis. If applying what is committed takes long,
+    /// it is given up and no snapshot is taken. May be called twice.
     @Override
     public void close() {
         if (!closing.compareAndSet(false, true)) return;
         watch.close();
         proposer.close();
         Polling.until(() -> !proposer.hasEntriesInFlight(), REPLICATION_WAIT);
-        server.close();
+        Runnable closeLog = () -> {
+            server.close();
+            apply.close();
+        };
+        leftApplying = !ApplyStop.during(closeLog, apply);
         proposer.giveUp("node is stopping");
-        apply.close();
         resolver.close();
         deadlines.close();
         counters.closed();

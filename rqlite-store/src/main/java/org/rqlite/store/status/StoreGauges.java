@@ -24,6 +24,8 @@ public record StoreGauges(
         show("rqlite_raft_term", "Current term.", raft::term);
         show("rqlite_raft_commit_index", "Last entry known to be committed.", () -> raft.commitIndex() + 1);
         show("rqlite_raft_applied_index", "Last entry in the database.", this::applied);
+        show("rqlite_raft_applying_index", "Entry that is being applied, or 0.", this::applyingIndex);
+        show("rqlite_raft_applying_seconds", "Time spent so far on that entry.", this::applyingSeconds);
         show("rqlite_raft_snapshot_index", "Last entry in the main database file.", this::snapshot);
         show(
                 "rqlite_raft_voters",
@@ -55,6 +57,14 @@ public record StoreGauges(
 
     private double applied() {
         return raft.applied().at().index() + 1;
+    }
+
+    private double applyingIndex() {
+        return raft.applying().map(stay -> stay.position().at().index()).orElse(0L);
+    }
+
+    private double applyingSeconds() {
+        return raft.applying().map(stay -> stay.time().toMillis() / 1000.0).orElse(0.0);
     }
 
     private double snapshot() {

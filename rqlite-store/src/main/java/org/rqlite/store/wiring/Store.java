@@ -184,11 +184,17 @@ public final class Store implements DiagnosticSource, AutoCloseable {
     }
 
     /// Closes the store: takes no more requests, takes a snapshot, and stops. It neither hands leadership over nor
-    /// leaves the cluster. Takes under three seconds when idle. May be called twice.
+    /// leaves the cluster. Takes under three seconds when idle. An entry that is still being applied after a few
+    /// seconds is left to the next start, and no snapshot is taken then. May be called twice.
     @Override
     public void close() {
         if (!closed.compareAndSet(false, true)) return;
         running.close();
+        if (node.hasLeftApplying()) {
+            // closing the database would wait for it; the next start recovers as after a kill
+            LOG.log(Level.WARNING, "SQLite cannot be interrupted, the database stays open until the process ends");
+            return;
+        }
         try {
             parts.close();
         } catch (IOException e) {

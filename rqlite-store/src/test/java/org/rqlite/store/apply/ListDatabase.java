@@ -16,6 +16,7 @@ import org.rqlite.engine.log.LoggedRequest;
 import org.rqlite.engine.log.ReplicatedRecord;
 import org.rqlite.engine.log.RequestResult;
 import org.rqlite.engine.log.TermIndex;
+import org.rqlite.engine.sqlite.Applying;
 import org.rqlite.store.raft.Requests;
 
 /// The simplest database that the log can drive: remembers the requests, and what was true at the last
@@ -29,6 +30,8 @@ public final class ListDatabase implements AppliedDatabase {
     public volatile boolean busy;
     public volatile long walBytes;
     volatile RuntimeException broken;
+    volatile String failingStatement; // of the last request of a group, if it is broken
+    private volatile Optional<Applying> applying = Optional.empty();
 
     public record Snapshot(TermIndex at, ReplicatedRecord record, List<LoggedRequest> requests) {}
 
@@ -46,6 +49,7 @@ public final class ListDatabase implements AppliedDatabase {
 
     @Override
     public List<RequestResult> apply(List<LoggedRequest> group) {
+        applying = Optional.ofNullable(failingStatement).map(sql -> new Applying(group.getLast(), sql));
         if (broken != null) throw broken;
         var results = new ArrayList<RequestResult>();
         for (var request : group) {
@@ -54,6 +58,11 @@ public final class ListDatabase implements AppliedDatabase {
         }
         groups.add(group.size());
         return results;
+    }
+
+    @Override
+    public Optional<Applying> applying() {
+        return applying;
     }
 
     @Override

@@ -55,7 +55,7 @@ class StateMachineTest {
 
         assertThat(item.done()).isCompletedExceptionally();
         assertThat(halts.seen)
-                .containsExactly("VERSION cannot apply the log after entry TermIndex[term=1, index=0]: "
+                .containsExactly("VERSION cannot apply the log at entry 2: "
                         + "entry of version %d needs a later release, this one knows version %d"
                                 .formatted(EntryCodec.VERSION + 1, EntryCodec.VERSION));
     }
@@ -74,6 +74,31 @@ class StateMachineTest {
         add(1, EntryCodec.encode(batch()));
 
         assertThat(halts.seen).singleElement().asString().startsWith("DISK ").endsWith(": disk full");
+    }
+
+    @Test
+    void aFullDiskNamesTheRequestAndAdvisesToSkipItOnlyIfEveryNodeFails() {
+        database.broken = new BrokenDatabaseException(Halt.Reason.DISK, "disk full");
+        database.failingStatement = "INSERT\nINTO t";
+
+        add(1, EntryCodec.encode(new Entry.Batch(List.of(Requests.insert("a"), Requests.insert("a")))));
+
+        assertThat(halts.seen).containsExactly("""
+                DISK cannot apply the log at request 2.2 (INSERT\\nINTO t): disk full; check this node's disk and \
+                memory, and start it again; only if every node fails at this request, stop all nodes, compare their \
+                logs with "rqlited log DIRECTORY", and run "rqlited recover -skip 2.2 DIRECTORY" on one of them, \
+                which creates a new cluster without this request""");
+    }
+
+    @Test
+    void aDamagedDatabaseIsNotBlamedOnTheRequest() {
+        database.broken = new BrokenDatabaseException(Halt.Reason.CORRUPT, "malformed");
+        database.failingStatement = "DELETE FROM t";
+
+        add(1, EntryCodec.encode(batch()));
+
+        assertThat(halts.seen)
+                .containsExactly("CORRUPT cannot apply the log at request 2.1 (DELETE FROM t): malformed");
     }
 
     @Test
