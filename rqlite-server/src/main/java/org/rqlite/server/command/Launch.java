@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Set;
 import org.rqlite.api.Halt;
 import org.rqlite.backup.BackupException;
+import org.rqlite.formation.StopRequest;
 import org.rqlite.formation.discovery.DiscoveryFlagException;
 import org.rqlite.server.doctor.Doctor;
 import org.rqlite.server.doctor.FindingText;
@@ -31,6 +32,7 @@ import org.rqlite.server.process.IdleHeap;
 import org.rqlite.server.process.Profiles;
 import org.rqlite.server.process.Rehearsal;
 import org.rqlite.server.process.StopSignals;
+import org.rqlite.server.process.StoppableStart;
 import org.rqlite.server.process.WrongClock;
 import org.rqlite.server.security.SecurityFlagException;
 import org.rqlite.server.status.BuildVersion;
@@ -141,15 +143,21 @@ public record Launch(List<String> arguments, PrintStream output, PrintStream err
         if (line.toggle("check")) check(line, plugins);
         var warmUp = !System.getProperty("rqlite.warm-up", "").equals("false");
         var program = new Program(version, LaunchCommand.words(arguments));
-        try (var _ = Profiles.start(line);
-                var _ = IdleHeap.start();
-                var node = Node.start(
-                        line, new Node.Surroundings(program, plugins, halt, WrongClock.configured(), warmUp))) {
-            node.form(stop);
-            stop.await();
-        }
+        runNode(line, new Node.Surroundings(program, plugins, halt, WrongClock.configured(), warmUp), stop);
         LOG.log(Level.INFO, "rqlite server stopped");
         return ExitCode.CLEAN;
+    }
+
+    private static void runNode(CommandLine line, Node.Surroundings surroundings, StopRequest stop) {
+        try (var _ = Profiles.start(line);
+                var _ = IdleHeap.start()) {
+            var started = StoppableStart.run(() -> Node.start(line, surroundings), stop);
+            if (started.isEmpty()) return;
+            try (var node = started.get()) {
+                node.form(stop);
+                stop.await();
+            }
+        }
     }
 
     private static void check(CommandLine line, Plugins plugins) {
