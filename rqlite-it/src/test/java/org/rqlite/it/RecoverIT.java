@@ -56,6 +56,9 @@ class RecoverIT {
         assertThat(recover("-h")).startsWith("0 usage: rqlited recover [-from FILE]");
         assertThat(recover(temp.toString()))
                 .isEqualTo("1 nothing was changed: " + temp + " holds no data of any cluster\n");
+        assertThat(recover("-skip", "7,0.1", "a"))
+                .startsWith("2 -skip takes INDEX or INDEX.N, both from 1, not \"0.1\"");
+        assertThat(recover("-skip=7", "-from", "a", "b")).startsWith("2 -from does not apply the log");
         assertThat(recover("-from", "a")).startsWith("2 name one data directory");
         assertThat(recover("-from", temp.resolve("none").toString(), temp.toString()))
                 .isEqualTo("1 nothing was changed: " + temp.resolve("none") + " is no file\n");

@@ -57,6 +57,15 @@ public final class TestNode implements AutoCloseable {
     }
 
     TestNode start() {
+        open();
+        if (store.formation().stage() instanceof Formation.Stage.Outside)
+            store.formation().foundAlone();
+        Eventually.await(() -> store.services().cluster().readiness(true, LONG) instanceof Readiness.Ready);
+        return this;
+    }
+
+    /// Opens the store without waiting until it is ready.
+    TestNode open() {
         var port = Ports.free();
         var address = "127.0.0.1:" + port;
         var addresses = new StoreConfig.Addresses("127.0.0.1", port, address, "http://" + address);
@@ -76,9 +85,6 @@ public final class TestNode implements AutoCloseable {
                         UnaryOperator.identity(),
                         _ -> {},
                         PeerSecurity.none()));
-        if (store.formation().stage() instanceof Formation.Stage.Outside)
-            store.formation().foundAlone();
-        Eventually.await(() -> store.services().cluster().readiness(true, LONG) instanceof Readiness.Ready);
         return this;
     }
 

@@ -58,10 +58,8 @@ public record Launch(List<String> arguments, PrintStream output, PrintStream err
         if (!arguments.isEmpty() && arguments.getFirst().equals("recover")) {
             return new RecoverCommand(arguments.subList(1, arguments.size()), output, error, halt).run();
         }
-        // alone the word names a data directory, if there is one
-        if (!arguments.isEmpty()
-                && arguments.getFirst().equals("backup")
-                && (arguments.size() > 1 || !Files.exists(Path.of("backup")))) {
+        if (isCommand("log")) return new LogCommand(arguments.subList(1, arguments.size()), output, error).run();
+        if (isCommand("backup")) {
             return new BackupCommand(arguments.subList(1, arguments.size()), output, error).run();
         }
         return switch (FlagParser.parse(isWordForFlag() ? List.of("-" + arguments.getFirst()) : arguments)) {
@@ -81,6 +79,13 @@ public record Launch(List<String> arguments, PrintStream output, PrintStream err
     /// The plugins in the directory that the launcher names.
     static Plugins plugins() {
         return Plugins.load(Path.of(System.getProperty("rqlite.plugins", "")));
+    }
+
+    /// Alone the word names a data directory, if there is one.
+    private boolean isCommand(String word) {
+        return !arguments.isEmpty()
+                && arguments.getFirst().equals(word)
+                && (arguments.size() > 1 || !Files.exists(Path.of(word)));
     }
 
     /// Other programs take `help` and `version` for that; here it would be a data directory, made at once.

@@ -5,9 +5,14 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.rqlite.api.Halt;
 import org.rqlite.server.flags.CommandLine;
 import org.rqlite.server.flags.FlagParser;
@@ -17,6 +22,7 @@ import org.rqlite.server.node.DataDirectory;
 import org.rqlite.server.node.Obstacle;
 import org.rqlite.server.node.ServerConfig;
 import org.rqlite.server.process.ExitCode;
+import org.rqlite.store.LogPosition;
 import org.rqlite.store.StoreException;
 import org.rqlite.store.inspect.FolderState;
 import org.rqlite.store.recovery.PickedFile;
@@ -30,14 +36,21 @@ import org.rqlite.store.recovery.StoppedNode;
 /// @param error takes the log, and what is wrong
 /// @param halt ends the process if the disk fails
 record RecoverCommand(List<String> arguments, PrintStream output, PrintStream error, Halt halt) {
-    private static final String FROM = "-from";
+    private static final Duration CLEAN_UP_MAX = Duration.ofSeconds(3);
     private static final String USAGE = """
             usage: rqlited recover [-from FILE] [flags of the node] <data directory>
+                   rqlited recover [-skip INDEX[.N],...] [-verbose] [flags of the node] <data directory>
 
             Use this command when most nodes of a cluster have lost their disks, or when a database is lost or damaged
             and no other node has a copy. It makes this node the first node of a new cluster, with everything in its
             data directory, including the log, or with the database in FILE. FILE is your latest backup or the
             db/db.sqlite of any stopped node, including this one. A -wal file next to it is also read.
+
+            Also use it when no node gets past a request in the log, because the request never ends, fills the disk
+            or crashes the process:
+              -skip INDEX.N  leaves out request N of entry INDEX, as "rqlited log" lists it, and keeps all other writes.
+                             INDEX alone is accepted for an entry with one request. Separate several with commas.
+              -verbose       prints each request before it runs, so the last line names one that crashes the process.
 
             Consequences:
               - Writes that this node, or FILE, does not hold are lost. Writes whose client received an error or no
@@ -51,9 +64,21 @@ record RecoverCommand(List<String> arguments, PrintStream output, PrintStream er
             """;
 
     ExitCode run() {
-        var rest = new ArrayList<>(arguments);
-        var from = takeFrom(rest);
-        return switch (FlagParser.parse(rest)) {
+        var words = new CommandOptions(arguments);
+        var from = words.values("from").stream().findFirst().orElse("");
+        var verbose = words.isSet("verbose");
+        var skips = new ArrayList<LogPosition>();
+        for (var list : words.values("skip")) {
+            for (var text : list.split(",", -1)) {
+                var skip = LogPosition.parse(text);
+                if (skip.isEmpty()) return misused("-skip takes INDEX or INDEX.N, both from 1, not \"" + text + "\"");
+                skips.add(skip.get());
+            }
+        }
+        if (!from.isEmpty() && (verbose || !skips.isEmpty())) {
+            return misused("-from does not apply the log, so it cannot be combined with -skip or -verbose");
+        }
+        return switch (FlagParser.parse(words.rest())) {
             case ParseOutcome.HelpWanted _ -> {
                 output.print(USAGE);
                 yield ExitCode.CLEAN;
@@ -62,7 +87,9 @@ record RecoverCommand(List<String> arguments, PrintStream output, PrintStream er
             case ParseOutcome.Parsed(var line) -> {
                 if (line.rest().size() != 1) yield misused("name one data directory, after the flags");
                 try (var _ = Logging.start(ServerConfig.log(line), error)) {
-                    yield recover(from, line);
+                    var options = new StoppedNode.Options(
+                            skips, verbose, error::println, request -> commandThatSkips(request, skips, line));
+                    yield recover(from, options, line);
                 }
             }
         };
@@ -74,16 +101,19 @@ record RecoverCommand(List<String> arguments, PrintStream output, PrintStream er
         return ExitCode.USAGE;
     }
 
-    private ExitCode recover(String from, CommandLine line) {
+    private ExitCode recover(String from, StoppedNode.Options options, CommandLine line) {
         var data = Path.of(line.dataFolder()).toAbsolutePath().normalize();
         var id = Optional.of(line.word("node-id")).filter(given -> !given.isEmpty());
+        var node = new StoppedNode(data, options);
+        var ended = new CountDownLatch(1);
+        Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(() -> stop(node, ended)));
         try {
             var obstacle = from.isEmpty() ? DataDirectory.obstacle(data) : Optional.<Obstacle>empty();
             if (obstacle.isPresent()) {
                 throw new IOException(
                         obstacle.get().text() + ": " + obstacle.get().cure());
             }
-            var origin = from.isEmpty() ? new StoppedNode(data) : picked(from);
+            var origin = from.isEmpty() ? node : picked(from);
             var done = new Refounding(data, id, line.toggle("fk")).run(origin, halt);
             output.print("""
                     %s is now the data directory of node %s, the only one of a new cluster, which begins with the
@@ -96,6 +126,18 @@ record RecoverCommand(List<String> arguments, PrintStream output, PrintStream er
         } catch (StoreException | IOException e) {
             error.println("nothing was changed: " + e.getMessage());
             return ExitCode.START_FAILED;
+        } finally {
+            ended.countDown();
+        }
+    }
+
+    /// On a signal, gives the recovery a moment to delete its copy, which may have grown to fill the disk.
+    private static void stop(StoppedNode node, CountDownLatch ended) {
+        node.stop();
+        try {
+            var _ = ended.await(CLEAN_UP_MAX.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
         }
     }
 
@@ -113,19 +155,17 @@ record RecoverCommand(List<String> arguments, PrintStream output, PrintStream er
         return new PickedFile(file);
     }
 
-    /// Takes the flag and its value out.
-    private static String takeFrom(List<String> arguments) {
-        for (var i = 0; i < arguments.size(); i++) {
-            var flag = arguments.get(i).replaceFirst("^--", "-");
-            if (flag.startsWith(FROM + "=")) {
-                arguments.remove(i);
-                return flag.substring(FROM.length() + 1);
-            }
-            if (flag.equals(FROM)) {
-                arguments.remove(i);
-                return i < arguments.size() ? arguments.remove(i) : "";
-            }
-        }
-        return "";
+    /// The command line of this recovery with one more request to skip, for a shell.
+    private static String commandThatSkips(LogPosition request, List<LogPosition> skips, CommandLine line) {
+        var all = Stream.concat(skips.stream(), Stream.of(request)).map(LogPosition::toString);
+        var id = line.word("node-id");
+        return "rqlited recover -skip " + all.collect(Collectors.joining(","))
+                + (id.isEmpty() ? "" : " -node-id " + quoted(id))
+                + (line.toggle("fk") ? " -fk " : " ")
+                + quoted(Path.of(line.dataFolder()).toAbsolutePath().normalize().toString());
+    }
+
+    private static String quoted(String word) {
+        return word.matches("[\\w/.:@+-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 }

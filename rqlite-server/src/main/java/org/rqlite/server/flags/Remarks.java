@@ -40,7 +40,7 @@ public final class Remarks {
         var rest = line.rest();
         var text = "arguments after data directory (%s) are not accepted ([%s])"
                 .formatted(line.dataFolder(), String.join(" ", LaunchCommand.masked(rest.subList(1, rest.size()))));
-        var command = NearestName.of(rest.getFirst(), List.of("doctor", "hash-password", "recover"));
+        var command = NearestName.of(rest.getFirst(), List.of("doctor", "hash-password", "log", "recover"));
         return swallowed(line, words)
                 .or(() -> command.map(name -> "did you mean rqlited " + name + "?"))
                 .or(() -> Optional.of("flags stand before it")

@@ -14,6 +14,7 @@ public final class Usage {
             Usage: rqlited [flags] <data directory>
                    rqlited doctor [flags] <data directory>     check that a node can start and reach the other nodes
                    rqlited hash-password                       print a bcrypt hash for the -auth file
+                   rqlited log [options] <data directory>      list the entries in the Raft log of a stopped node
                    rqlited recover [flags] <data directory>    create a one-node cluster after losing a majority or the database
                    rqlited backup verify <file or URL>         verify a backup and print its tables with their row counts
             """;

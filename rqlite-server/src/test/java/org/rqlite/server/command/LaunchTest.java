@@ -45,6 +45,26 @@ class LaunchTest {
     }
 
     @Test
+    void theLogCommandRefusesWrongArgumentsAndCreatesNothing() {
+        var data = temp.resolve("none");
+
+        assertThat(launch("log", "-first", "x", data.toString())).isEqualTo(ExitCode.USAGE);
+        assertThat(launch("log", "-first=3", "--last=2", data.toString())).isEqualTo(ExitCode.USAGE);
+        assertThat(launch("log", "-skip", data.toString())).isEqualTo(ExitCode.USAGE);
+        assertThat(launch("log")).isEqualTo(ExitCode.USAGE);
+        assertThat(launch("log", data.toString())).isEqualTo(ExitCode.START_FAILED);
+
+        assertThat(told().lines())
+                .containsSubsequence(
+                        "-first and -last take the index of an entry, from 1",
+                        "-first is greater than -last",
+                        "unknown option -skip",
+                        "name one data directory",
+                        "cannot list the log: " + data + " holds no data of any cluster");
+        assertThat(data).doesNotExist();
+    }
+
+    @Test
     void aMisusedFlagIsToldBeforeABriefUsage() {
         assertThat(launch("-raft-snap")).isEqualTo(ExitCode.USAGE);
         assertThat(told()).isEqualTo("flag needs an argument: -raft-snap\n" + Usage.brief());

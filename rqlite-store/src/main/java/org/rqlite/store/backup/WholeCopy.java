@@ -49,19 +49,29 @@ public record WholeCopy(Path scratch, DatabaseFolder folder, SqliteEngine engine
         }
     }
 
-    /// Applies a log to a copy of what it goes on from, and folds all into the copy's main file.
+    /// Opens a copy so that a log can be applied to it.
     ///
     /// @param start what the copy holds
-    /// @param raft the folder `DATA/raft` with the log
-    /// @return open on the copy
-    public static SqliteEngine apply(Path scratch, DatabaseFolder folder, Applied start, Path raft, UUID cluster)
-            throws IOException {
+    public static SqliteEngine open(DatabaseFolder folder, Applied start) {
         var state = start.record().map(ReplicatedRecord::connection).orElse(ConnectionState.founding(false));
         var engine = SqliteEngine.open(EngineConfig.of(folder.databaseFile()), state);
         try {
             engine.raise(start.record().map(ReplicatedRecord::featureLevel).orElse(1));
+            return engine;
+        } catch (RuntimeException e) {
+            engine.close();
+            throw e;
+        }
+    }
+
+    /// Applies a log to a copy of what it goes on from, and folds all into the copy's main file.
+    private static SqliteEngine apply(Path scratch, DatabaseFolder folder, Applied start, Path raft, UUID cluster)
+            throws IOException {
+        var engine = open(folder, start);
+        try {
             var database = new SqliteDatabase(engine, folder);
-            var _ = LogReplay.run(raft, cluster, database, start, DatabaseFolder.temporary(scratch));
+            new LogReplay(database, start, DatabaseFolder.temporary(scratch), group -> database.apply(group.requests()))
+                    .run(raft, cluster);
             return engine;
         } catch (IOException | RuntimeException e) {
             engine.close();

@@ -6,16 +6,21 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
+import org.rqlite.engine.log.RequestResult;
 import org.rqlite.engine.log.TermIndex;
 import org.rqlite.store.apply.Applied;
 import org.rqlite.store.apply.AppliedDatabase;
 import org.rqlite.store.apply.AppliedState;
+import org.rqlite.store.apply.ApplyPosition;
 import org.rqlite.store.apply.CommittedEntry;
 import org.rqlite.store.apply.EntryApplier;
+import org.rqlite.store.apply.RequestGroup;
 import org.rqlite.store.apply.UploadFile;
 import org.rqlite.store.disk.LogFolder;
 import org.rqlite.store.disk.LogTail;
@@ -25,50 +30,81 @@ import org.rqlite.store.disk.LogTail;
 public final class LogReplay {
     private static final int GROUP_BYTES = 8 << 20;
 
+    private final AppliedDatabase database;
     private final EntryApplier applier;
     private final List<CommittedEntry> group = new ArrayList<>();
     private int groupBytes;
     private long next;
 
-    private LogReplay(AppliedDatabase database, Applied start, Path uploads) {
+    /// Takes the entries that [#read] finds.
+    @FunctionalInterface
+    public interface Entries {
+        void next(CommittedEntry entry) throws IOException;
+    }
+
+    /// @param database the copy
+    /// @param start what it holds
+    /// @param uploads a folder for pieces of large requests
+    /// @param runner applies requests to the copy
+    public LogReplay(
+            AppliedDatabase database, Applied start, Path uploads, Function<RequestGroup, List<RequestResult>> runner) {
+        this.database = database;
         this.applier = new EntryApplier(
-                database, new UploadFile(uploads), (_, _, _) -> {}, InstantSource.system(), new AppliedState(start));
+                database,
+                new UploadFile(uploads),
+                (_, _, _) -> {},
+                InstantSource.system(),
+                new AppliedState(start),
+                runner);
         this.next = start.at().index() + 1;
+    }
+
+    /// Reads a log in order, whether its entries were committed or not.
+    ///
+    /// @param raft the folder `DATA/raft`
+    /// @param after index behind which to read, counted from 0; earlier entries may come too
+    public static void read(Path raft, UUID cluster, long after, Entries entries) throws IOException {
+        var log = new LogFolder(RaftConfig.logFolder(raft, cluster));
+        LogTail.read(log, after, RaftSettings.RECORD_BYTES_MAX, record -> {
+            var entry = parse(record);
+            var data = entry.hasStateMachineLogEntry()
+                    ? entry.getStateMachineLogEntry().getLogData()
+                    : ByteString.EMPTY;
+            var at = new TermIndex(entry.getTerm(), entry.getIndex());
+            entries.next(CommittedEntry.of(at, data.asReadOnlyByteBuffer(), 0));
+        });
     }
 
     /// Applies what is behind the copy, then folds it into the main file.
     ///
     /// @param raft the folder `DATA/raft`
     /// @param cluster whose log it is
-    /// @param database the copy
-    /// @param start what it holds
-    /// @param uploads a folder for pieces of large requests
-    /// @return what it holds now
     /// @throws IOException if the disk refuses, or the log does not begin where the copy ends
-    public static Applied run(Path raft, UUID cluster, AppliedDatabase database, Applied start, Path uploads)
-            throws IOException {
-        var replay = new LogReplay(database, start, uploads);
-        var log = new LogFolder(RaftConfig.logFolder(raft, cluster));
-        LogTail.read(log, start.at().index(), RaftSettings.RECORD_BYTES_MAX, replay::add);
-        replay.apply();
-        var whole = replay.applier.applied();
+    public void run(Path raft, UUID cluster) throws IOException {
+        read(raft, cluster, next - 1, this::add);
+        apply();
+        var whole = applier.applied();
         if (whole.record().isEmpty()) throw new IOException("nothing was ever written here");
         if (!database.snapshot(whole.at(), whole.record().get())) throw new IOException("the copy is in use");
-        return whole;
     }
 
-    private void add(byte[] record) throws IOException {
-        var entry = parse(record);
-        if (entry.getIndex() < next) return;
-        if (entry.getIndex() > next) {
-            throw new IOException("the log has no entry " + next + ", the next is " + entry.getIndex());
-        }
+    /// See [EntryApplier#position()].
+    public Optional<ApplyPosition> position() {
+        return applier.position();
+    }
+
+    /// See [EntryApplier#failedAt()].
+    public Optional<ApplyPosition> failedAt() {
+        return applier.failedAt();
+    }
+
+    private void add(CommittedEntry entry) throws IOException {
+        var index = entry.at().index();
+        if (index < next) return;
+        if (index > next) throw new IOException("the log has no entry " + (next + 1) + ", the next is " + (index + 1));
         next++;
-        var data = entry.hasStateMachineLogEntry()
-                ? entry.getStateMachineLogEntry().getLogData()
-                : ByteString.EMPTY;
-        group.add(CommittedEntry.of(new TermIndex(entry.getTerm(), entry.getIndex()), data.asReadOnlyByteBuffer(), 0));
-        groupBytes += data.size();
+        group.add(entry);
+        groupBytes += entry.data().remaining();
         if (groupBytes > GROUP_BYTES) apply();
     }
 

@@ -38,6 +38,11 @@ public record Refounding(Path dataFolder, Optional<String> nodeId, boolean forei
     /// Where the database comes from.
     @FunctionalInterface
     public interface Origin {
+        /// Called first, when the data directory is locked and nothing has been written to it yet.
+        ///
+        /// @throws IOException if the disk refuses
+        default void prepare() throws IOException {}
+
         /// Finds or makes the database file.
         ///
         /// @param scratch an empty folder, deleted afterwards, for a file that has to be made
@@ -65,6 +70,7 @@ public record Refounding(Path dataFolder, Optional<String> nodeId, boolean forei
             try (var _ = FolderLock.take(dataFolder)) {
                 var exchange = new FolderExchange(dataFolder);
                 exchange.finish();
+                origin.prepare();
                 var id = nodeId.or(this::formerId).orElse(USUAL_ID);
                 try {
                     var fresh = exchange.begin();
