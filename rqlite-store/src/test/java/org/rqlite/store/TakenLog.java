@@ -8,17 +8,17 @@ import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 
 /// What a logger is told, until it is closed.
-public final class TakenLog extends Handler implements AutoCloseable {
+final class TakenLog extends Handler implements AutoCloseable {
     private final List<String> lines = new CopyOnWriteArrayList<>();
     private final Logger logger;
 
-    public TakenLog(String name) {
+    TakenLog(String name) {
         logger = Logger.getLogger(name);
         logger.addHandler(this);
     }
 
     /// What follows this beginning, in order.
-    public List<String> about(String beginning) {
+    List<String> about(String beginning) {
         return lines.stream()
                 .filter(line -> line.contains(beginning))
                 .map(line -> line.replace(beginning, ""))

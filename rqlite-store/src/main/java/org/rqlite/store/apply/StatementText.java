@@ -20,7 +20,7 @@ public final class StatementText {
     }
 
     /// The same up to the first literal or comment, for callers who may not see any data.
-    static String withoutLiterals(String sql) {
+    public static String withoutLiterals(String sql) {
         var literal = LITERAL_OR_COMMENT.matcher(sql).region(0, Math.min(sql.length(), 2 * LENGTH_MAX));
         return shown(literal.find() ? sql.substring(0, literal.start()) + "..." : sql, LENGTH_MAX);
     }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.rqlite.store.apply;
+package org.rqlite.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,8 +7,9 @@ import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.rqlite.api.Readiness;
-import org.rqlite.store.LogPosition;
-import org.rqlite.store.TakenLog;
+import org.rqlite.store.apply.ApplyPosition;
+import org.rqlite.store.apply.ApplyWatch;
+import org.rqlite.store.apply.StatementText;
 
 class ApplyWatchTest {
     private static final String SQL = "UPDATE t2 SET a = 'secret'";
