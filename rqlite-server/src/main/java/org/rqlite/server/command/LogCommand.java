@@ -23,7 +23,6 @@ import org.rqlite.store.inspect.LogListing;
 /// @param output takes the listing
 /// @param error takes what is wrong
 record LogCommand(List<String> arguments, PrintStream output, PrintStream error) {
-    private static final String ROW = "%-12s %-5s %-9s %-24s %-11s %s";
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSX", Locale.ROOT)
             .withZone(ZoneOffset.UTC);
     private static final String USAGE = """
@@ -103,6 +102,6 @@ record LogCommand(List<String> arguments, PrintStream output, PrintStream error)
     }
 
     private void row(Object... columns) {
-        output.println(String.format(Locale.ROOT, ROW, columns));
+        output.println(String.format(Locale.ROOT, "%-12s %-5s %-9s %-24s %-11s %s", columns));
     }
 }
