@@ -12,6 +12,22 @@ import org.rqlite.it.TestNode;
 @Tag("full")
 class ForwardedRowIT {
     @Test
+    void aWriteWhoseRowCannotBeForwardedSaysThatItWasCarriedOut() {
+        try (var cluster = TestCluster.create(ClusterSpec.of(2))) {
+            cluster.nodes().forEach(node -> node.launch("-Xmx256m"));
+            cluster.awaitReady();
+            var follower = cluster.node(3 - cluster.leader().number());
+            follower.execute("CREATE TABLE t(x)");
+            var row = "zeroblob(10000000), ".repeat(4) + "x";
+
+            var answer = follower.client().send("/db/execute", "[\"INSERT INTO t VALUES(7) RETURNING " + row + "\"]");
+
+            assertThat(answer.body()).contains("the write was carried out, but a row of more than");
+            assertThat(follower.client().query("SELECT x FROM t")).isEqualTo(List.of(List.of("7")));
+        }
+    }
+
+    @Test
     void aRowLargerThanTheHeapFailsItsReadAlone() {
         try (var cluster = TestCluster.create(ClusterSpec.of(2))) {
             cluster.nodes().forEach(node -> node.launch("-Xmx256m"));

@@ -7,8 +7,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
+import org.rqlite.api.CommitUnknownException;
 import org.rqlite.api.DatabaseException;
 import org.rqlite.api.Request;
+import org.rqlite.api.RequestTooLargeException;
 import org.rqlite.api.ResultSink;
 import org.rqlite.api.Served;
 import org.rqlite.api.Statement;
@@ -210,8 +212,14 @@ public final class LocalDatabase {
         return proposal;
     }
 
-    private static Served handOver(Committed committed, Request request, ResultSink results) {
-        Results.handOver(committed.result(), request.qualified(), results);
+    private Served handOver(Committed committed, Request request, ResultSink results) {
+        try {
+            Results.handOver(committed.result(), request.qualified(), results);
+        } catch (RequestTooLargeException e) {
+            if (readsOnly(request)) throw e;
+            // that exception would tell the client that nothing was written
+            throw new CommitUnknownException("the write was carried out, but " + e.getMessage());
+        }
         return new Served(committed.index() + 1); // rqlite counts from 1
     }
 
