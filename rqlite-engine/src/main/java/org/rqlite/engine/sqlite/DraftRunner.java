@@ -15,6 +15,9 @@ import org.rqlite.engine.sql.Verb;
 /// transaction becomes a savepoint. One thread.
 final class DraftRunner {
     private static final int VALUE_OVERHEAD = 32;
+    private static final String SHADOW_TRIGGERS = "SELECT count(*) FROM (SELECT type, tbl_name FROM main.sqlite_schema"
+            + " UNION ALL SELECT type, tbl_name FROM temp.sqlite_schema) WHERE type = 'trigger'"
+            + " AND tbl_name COLLATE NOCASE IN (SELECT name FROM pragma_table_list WHERE type = 'shadow')";
 
     private final Writer writer;
     private final ScriptCache scripts;
@@ -23,6 +26,8 @@ final class DraftRunner {
     private List<StatementResult> results = new ArrayList<>(); // of the request that runs
     private boolean inTransaction; // one that the request has begun, or that it is
     private boolean untouched; // no statement has run in this draft
+    private long shadowTriggersBefore = -1; // counted before a CREATE that is not yet checked
+    private long rollbacks; // of the connection when the transaction began
     private boolean restarted; // SQLite has rolled this draft back
 
     DraftRunner(Writer writer, ScriptCache scripts) {
@@ -36,7 +41,7 @@ final class DraftRunner {
     ///
     /// @param lastInsertId of the writer that applies the log
     void begin(long lastInsertId) {
-        writer.run("BEGIN IMMEDIATE");
+        beginTransaction();
         writer.counters().begin(lastInsertId);
         untouched = true;
         restarted = false;
@@ -46,7 +51,7 @@ final class DraftRunner {
     void rollBack() {
         texts.end();
         results = new ArrayList<>();
-        writer.run("ROLLBACK");
+        if (!isRolledBack()) writer.run("ROLLBACK");
     }
 
     /// Whether a request may leave something behind on the connection that a rollback does not undo.
@@ -82,11 +87,14 @@ final class DraftRunner {
             if (!watch.beginText(i)) return;
             writer.clearTrouble();
             writer.steps().begin(request.stepBudget());
-            var result = texts.run(text, request.kind(), compiled, false);
+            // a savepoint makes virtual tables write, which can fail; otherwise it would only cost time
+            var guarded = !request.transaction() && writer.schema().virtualTables();
+            var result = texts.run(text, request.kind(), compiled, guarded);
+            checkShadowTriggers();
             if (writer.steps().reached()) watch.outOfBudget();
             if (!watch.endText(size(result))) return;
             results.add(result);
-            if (writer.rolledBack()) restart();
+            if (isRolledBack()) restart();
             failed = request.transaction()
                     && request.kind() != Request.Kind.QUERY
                     && result instanceof StatementResult.Failed;
@@ -94,8 +102,18 @@ final class DraftRunner {
         close(failed || !request.transaction());
     }
 
-    private void restart() {
+    private void beginTransaction() {
         writer.run("BEGIN IMMEDIATE");
+        writer.clearTrouble();
+        rollbacks = writer.rollbacks();
+    }
+
+    private boolean isRolledBack() {
+        return writer.rollbacks() != rollbacks;
+    }
+
+    private void restart() {
+        beginTransaction();
         writer.schema().invalidate();
         inTransaction = false;
         restarted = true;
@@ -105,7 +123,10 @@ final class DraftRunner {
     ///
     /// @return false if the statement is to run as it is
     private boolean replaces(SqlStatement statement) {
-        if (writer.rolledBack()) throw new IllegalStateException("a draft would run outside its transaction");
+        // outside the transaction the statement would commit
+        if (isRolledBack()) throw new SqliteException(ResultCodes.ERROR, "SQLite has ended the transaction");
+        checkShadowTriggers();
+        if (statement.verb() == Verb.CREATE) shadowTriggersBefore = shadowTriggers();
         if (isForeignKeys(statement) && !inTransaction) {
             setForeignKeys(statement);
             return true;
@@ -126,6 +147,20 @@ final class DraftRunner {
         return true;
     }
 
+    /// Refuses what the last `CREATE` has made, as SQLite's defensive mode would: if such a trigger fails, FTS5 can
+    /// crash the process.
+    private void checkShadowTriggers() {
+        var before = shadowTriggersBefore;
+        shadowTriggersBefore = -1;
+        if (before >= 0 && shadowTriggers() > before)
+            throw new SqliteException(
+                    ResultCodes.ERROR, "cannot create triggers on the shadow tables of a virtual table");
+    }
+
+    private long shadowTriggers() {
+        return writer.schema().virtualTables() ? writer.number(SHADOW_TRIGGERS) : 0;
+    }
+
     private static boolean isForeignKeys(SqlStatement statement) {
         return statement.changesConnectionState()
                 && statement.pragma().orElseThrow().name().equals("foreign_keys");
@@ -139,8 +174,7 @@ final class DraftRunner {
         }
         writer.run("ROLLBACK");
         writer.attempt(statement.text());
-        writer.run("BEGIN IMMEDIATE");
-        writer.clearTrouble();
+        beginTransaction();
     }
 
     private void open() {

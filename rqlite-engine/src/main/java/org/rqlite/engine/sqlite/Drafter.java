@@ -45,7 +45,12 @@ final class Drafter implements AutoCloseable {
     }
 
     SmallWrites smallWrites() {
-        return SmallWrites.read(writer.connection());
+        try {
+            return SmallWrites.read(writer.connection());
+        } catch (SqliteException e) {
+            ResultCodes.haltIfBroken(e);
+            return SmallWrites.NONE; // a client's table hides a function by which the schema is read
+        }
     }
 
     DraftWatch watch(BooleanSupplier writerWaits, LongSupplier freeBytes) {
@@ -94,7 +99,11 @@ final class Drafter implements AutoCloseable {
         } catch (ApplyStoppedException _) {
             // the watch knows why
         } catch (SqliteException e) {
-            if (!stopsForLack(e, watch) && watch.endRequest().isEmpty()) throw e;
+            // a statement of our own can meet what a client has done, such as a damaged virtual table
+            if (!stopsForLack(e, watch)) {
+                ResultCodes.haltIfBroken(e);
+                watch.stop(new Draft.Stopped("stopped: " + e.getMessage()));
+            }
         } catch (BrokenDatabaseException e) {
             if (!(e.getCause() instanceof SqliteException cause && stopsForLack(cause, watch))) throw e;
         }

@@ -17,6 +17,9 @@ import org.rqlite.engine.sql.Target;
 /// Recognizes the statements whose work is bounded by their own size under one schema, so that they need no draft:
 /// inserts of listed rows, and changes of one row by its key. Immutable.
 final class SmallWrites {
+    /// Recognizes no write as small.
+    static final SmallWrites NONE = new SmallWrites();
+
     private static final Set<String> ROWID = Set.of("rowid");
     private static final String OBJECTS = "SELECT tbl_name, type, sql FROM main.sqlite_schema WHERE sql IS NOT NULL";
     private static final String TABLES = " FROM main.sqlite_schema t, ";

@@ -34,6 +34,7 @@ final class Writer implements AutoCloseable {
     private final SchemaFacts schema;
     private volatile ConnectionState state; // read by any thread; its last id is the one before the first request
     private boolean rolledBack; // a whole transaction, by SQLite or by us
+    private long rollbacks; // how often that has happened
     private Optional<Failed> refusal = Optional.empty(); // of what the last statement did
     private final IndexedTimes indexedTimes;
     private boolean statisticsChanged; // since the last call of `beginStatistics`
@@ -50,7 +51,10 @@ final class Writer implements AutoCloseable {
         schema = new SchemaFacts(statements);
         indexedTimes = new IndexedTimes(statements, functions.timeFunctions(), schema);
         connection.onProgress(StepCounter.INTERVAL, () -> stopped || steps.getAsBoolean());
-        connection.onRollback(() -> rolledBack = true);
+        connection.onRollback(() -> {
+            rolledBack = true;
+            rollbacks++;
+        });
         connection.onRowChange(this::changed);
     }
 
@@ -132,6 +136,11 @@ final class Writer implements AutoCloseable {
     /// Whether a transaction was rolled back since the last call of [#clearTrouble].
     boolean rolledBack() {
         return rolledBack;
+    }
+
+    /// The number of transactions that were rolled back on this connection.
+    long rollbacks() {
+        return rollbacks;
     }
 
     /// Why what was done since the last call of [#clearTrouble] must be undone, though SQLite has done it.

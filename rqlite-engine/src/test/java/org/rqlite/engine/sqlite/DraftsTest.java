@@ -176,6 +176,41 @@ class DraftsTest {
     }
 
     @Test
+    void aVirtualTableThatAClientHasDamagedFailsTheRequestAndNotTheNode() {
+        db.execute("CREATE VIRTUAL TABLE notes USING fts5(body)", "INSERT INTO notes VALUES('apple')");
+        db.execute("CREATE UNIQUE INDEX one_page ON notes_idx(pgno)");
+
+        var draft = draft(budgeted("BEGIN; INSERT INTO notes VALUES('pear'); INSERT INTO t VALUES(1); COMMIT"));
+
+        assertThat(draft).isEqualTo(new Draft.Stopped("stopped: constraint failed"));
+        assertThat(ended(draft(budgeted("DELETE FROM t")))).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "TEMP"})
+    void aTriggerOnAShadowTableIsRefusedBecauseItCanCrashSqlite(String kind) {
+        db.execute("CREATE VIRTUAL TABLE notes USING fts5(body)");
+        var trigger = "CREATE " + kind + " TRIGGER no BEFORE INSERT ON %s BEGIN SELECT RAISE(ABORT, 'no'); END;";
+
+        assertThat(draft(budgeted(trigger.formatted("Notes_Idx") + "BEGIN; INSERT INTO notes VALUES(1); COMMIT")))
+                .isEqualTo(
+                        new Draft.Stopped("stopped: cannot create triggers on the shadow tables of a virtual table"));
+        assertThat(ended(draft(budgeted(trigger.formatted("t"))))).isEqualTo(1);
+    }
+
+    @Test
+    void aTableThatHidesAPragmaFunctionMakesEveryWriteNeedADraft() {
+        db.execute("CREATE TABLE pragma_table_info(x)");
+
+        assertThat(ended(draft(budgeted("DELETE FROM t")))).isEqualTo(1);
+        assertThat(db.engine
+                        .drafts()
+                        .needed(List.of(Statement.of("INSERT INTO t VALUES(1)")))
+                        .getAsBoolean())
+                .isTrue();
+    }
+
+    @Test
     void theDrafterFollowsTheSettingsOfTheWriter() {
         db.execute("CREATE TRIGGER again AFTER INSERT ON t BEGIN INSERT INTO t VALUES(1), (2); END");
         var insert = limited(
