@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -199,7 +200,8 @@ final class ReaderPool implements AutoCloseable {
         try {
             while (true) {
                 awaitReads();
-                TimeUnit.NANOSECONDS.sleep(TICK_NANOS);
+                LockSupport.parkNanos(TICK_NANOS);
+                if (Thread.interrupted()) return; // the pool is closing
                 memory.check(tick());
                 for (var worker : workers) worker.interruptIfStopped();
             }
