@@ -121,7 +121,10 @@ public final class DraftLoop {
         return new DraftRequest(
                 stamped,
                 subject.readsOnly() ? READ_TIME : textTime,
-                longer(longer(given, parts.writeBudget()).multipliedBy(BUDGETS), TIME_MIN),
+                longer(
+                        Duration.ofSeconds(
+                                BUDGETS * longer(given, parts.writeBudget()).toSeconds()),
+                        TIME_MIN),
                 parts.room().allowedBytes(logged),
                 proposal::cancelled);
     }
