@@ -94,7 +94,8 @@ class TestClusterIT {
             node.execute("CREATE TABLE t (a)");
 
             cluster.fullDisk(node);
-            var _ = node.client().write("INSERT INTO t VALUES (randomblob(9000000))");
+            // a write that needs no draft: a drafted one would be refused
+            var _ = node.client().write("INSERT INTO t VALUES (?)", "x".repeat(900_000));
             assertThat(node.awaitExit()).isNotZero();
             cluster.mend();
 
