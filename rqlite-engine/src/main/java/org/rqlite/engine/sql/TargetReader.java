@@ -14,7 +14,7 @@ final class TargetReader {
     private static final Set<String> SIZED = Set.of("zeroblob", "randomblob");
     private static final Set<String> ENLARGING =
             Set.of("concat", "concat_ws", "format", "json_pretty", "printf", "replace");
-    private static final int SIZE_DIGITS_MAX = 4;
+    private static final int SIZE_DIGITS_MAX = 2; // enough for random identifiers
 
     private final List<Token> tokens;
 

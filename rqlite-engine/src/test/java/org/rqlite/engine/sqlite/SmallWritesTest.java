@@ -71,7 +71,7 @@ class SmallWritesTest {
                 "INSERT INTO plain(a) VALUES((SELECT count(*) FROM plain, plain))",
                 "INSERT INTO plain(a) VALUES(1 IN seen)",
                 "WITH c AS (VALUES(1)) INSERT INTO plain(a) VALUES(1)",
-                "INSERT INTO plain(a) VALUES(zeroblob(100000))",
+                "INSERT INTO plain(a) VALUES(zeroblob(100))",
                 "INSERT INTO plain(a) VALUES(zeroblob(1e9))",
                 "INSERT INTO plain(a) VALUES(\"randomblob\"(?))",
                 "INSERT INTO plain(a) VALUES(printf('%.*c', 99999999, 'x'))",
