@@ -20,6 +20,7 @@ final class FeatureReader {
             "pragma_table_list",
             "pragma_table_xinfo");
 
+    private static final Set<String> CHECKS = Set.of("integrity_check", "quick_check");
     private static final String FUNCTION = "pragma_"; // what the table-valued forms begin with
     private static final String OURS = "rqlite_counters"; // see `Counters`
 
@@ -48,6 +49,7 @@ final class FeatureReader {
             if (name.equals(OURS) && (token.kind() != Kind.STRING || isWritten(i) || is(i - 1, "FROM")))
                 found.add(Feature.NAMES_OURS);
             if (readsNode(name) && isRead(i)) found.add(Feature.READS_NODE);
+            if (checksIntegrity(name)) found.add(Feature.CHECKS_INTEGRITY);
             if (name.equals("dbstat") && isRead(i)) found.add(Feature.READS_PAGES);
         }
         if (verb == Verb.CREATE && makesTemporary()) found.add(Feature.TEMPORARY);
@@ -62,6 +64,11 @@ final class FeatureReader {
         return name + 1 < tokens.size()
                 && tokens.get(name).name().equalsIgnoreCase("temp")
                 && tokens.get(name + 1).isSign('.');
+    }
+
+    private boolean checksIntegrity(String name) {
+        if (verb == Verb.PRAGMA) return CHECKS.contains(name);
+        return name.startsWith(FUNCTION) && CHECKS.contains(name.substring(FUNCTION.length()));
     }
 
     private static boolean readsNode(String name) {

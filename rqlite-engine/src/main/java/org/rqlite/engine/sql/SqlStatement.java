@@ -54,6 +54,8 @@ public record SqlStatement(
         VIRTUAL,
         /// May compute a value that is much larger than those it is given, as `zeroblob(n)` does.
         ENLARGES,
+        /// Runs `integrity_check` or `quick_check`, as a `PRAGMA` or as a table-valued function.
+        CHECKS_INTEGRITY,
         /// Declares something `DEFERRED`.
         DEFERRED,
         /// Puts the current time into an index or a generated column.

@@ -90,7 +90,7 @@ public final class StatementGate {
             case INDEXES_MATHEMATICS ->
                 Optional.of(
                         "exp(), ln(), sin() and the like are not supported in an index or generated column: another SQLite gives other last digits and would miss rows; keep the value in a column of its own");
-            case DEFERRED, ENLARGES, VIRTUAL, TO_SAVEPOINT -> Optional.empty();
+            case CHECKS_INTEGRITY, DEFERRED, ENLARGES, VIRTUAL, TO_SAVEPOINT -> Optional.empty();
         };
     }
 

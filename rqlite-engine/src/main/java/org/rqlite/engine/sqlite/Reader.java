@@ -16,6 +16,7 @@ import org.rqlite.api.Statement;
 import org.rqlite.engine.sql.Rebuild;
 import org.rqlite.engine.sql.ScriptCache;
 import org.rqlite.engine.sql.SqlStatement;
+import org.rqlite.engine.sql.SqlStatement.Feature;
 import org.rqlite.engine.sql.Verb;
 
 /// A read-only connection that answers one request at a time, row by row from the cursor to the sink.
@@ -234,11 +235,18 @@ final class Reader implements AutoCloseable {
                 refuse(statement, results);
                 return;
             }
+            if (statement.features().contains(Feature.CHECKS_INTEGRITY)) reconnectVirtualTables();
             if (i == last && script.callsAnyOf(MAKE_BLOBS)) stepWithinMemory(statement, values, results);
             else if (i == last) step(statement, values, results);
             else statements.give(statement.text(), compile(statement.text()));
         }
         if (script.isBlank() || last == script.statements().size()) noRows(results);
+    }
+
+    /// FTS5 checks an index against the list of segments that this connection saw last, and would report those that
+    /// the writer has merged since as corruption. A search refreshes the list, but a check does not.
+    private void reconnectVirtualTables() {
+        connection.run("PRAGMA writable_schema = RESET");
     }
 
     // what is wrong with it anyway is said first; it is never run, whatever SQLite would make of it here

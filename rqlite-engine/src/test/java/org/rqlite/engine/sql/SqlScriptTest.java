@@ -147,6 +147,7 @@ class SqlScriptTest {
                 "INSERT INTO t SELECT sum(pgsize) FROM dbstat # READS_PAGES",
                 "CREATE TABLE t(a REFERENCES b DEFERRABLE INITIALLY DEFERRED) # DEFERRED",
                 "ROLLBACK TO x # TO_SAVEPOINT",
+                "PRAGMA main.Quick_Check(1) # CHECKS_INTEGRITY",
                 "CREATE VIRTUAL TABLE f USING fts5(x) # VIRTUAL",
                 "CREATE INDEX i ON t(date('now')) # INDEXES_NOW",
                 "CREATE UNIQUE INDEX i ON t(strftime('%Y')) # INDEXES_NOW",
@@ -172,6 +173,7 @@ class SqlScriptTest {
                 "CREATE INDEX i ON t(strftime('%Y', a))",
                 "CREATE INDEX i ON t(datetime(a, 'subsec'), strftime('subsec', a))",
                 "CREATE TABLE x AS SELECT 1",
+                "SELECT integrity_check FROM results",
                 "INSERT INTO t VALUES('temp.x', 'DEFERRED')",
             })
     void findsNoTraitWhereThereIsNone(String sql) {
