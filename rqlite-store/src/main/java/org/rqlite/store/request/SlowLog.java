@@ -7,6 +7,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 import org.rqlite.api.RunningRequests.Entry;
 import org.rqlite.api.text.GoDuration;
+import org.rqlite.store.apply.StatementText;
 
 /// Logs requests that took long, at a bounded rate. Any thread.
 public final class SlowLog {
@@ -61,13 +62,6 @@ public final class SlowLog {
 
     /// Escapes a client's text so that it cannot forge a field or a line.
     private static String quoted(String text) {
-        var quoted = new StringBuilder("\"");
-        text.chars().forEach(c -> {
-            if (c == '"' || c == '\\') quoted.append('\\').append((char) c);
-            else if (c == '\n') quoted.append("\\n");
-            else if (Character.isISOControl(c)) quoted.append("\\u%04x".formatted(c));
-            else quoted.append((char) c);
-        });
-        return quoted.append('"').toString();
+        return '"' + StatementText.shown(text.replace("\\", "\\\\").replace("\"", "\\\""), Integer.MAX_VALUE) + '"';
     }
 }

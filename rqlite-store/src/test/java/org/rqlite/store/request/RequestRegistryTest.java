@@ -54,7 +54,7 @@ class RequestRegistryTest {
     @Test
     void aSlowRequestGetsOneLineWithoutParameterValues() {
         try (var log = new TakenLog(SlowLog.class.getName())) {
-            var request = tracked(SELF, "SELECT \"a\",\n?\u001b");
+            var request = tracked(SELF, "SELECT \"a\",\n?\u001b\u2028\u202e\\");
 
             new SlowLog(Duration.ofSeconds(2)).ended(request, 2 * SECOND);
             new SlowLog(Duration.ZERO).ended(request, 9 * SECOND);
@@ -63,7 +63,7 @@ class RequestRegistryTest {
             assertThat(log.events().stream().map(TakenLog.Event::text).filter(text -> text.contains(request.id())))
                     .containsExactly("slow request duration=3s id=" + request.id()
                             + " kind=query user=\"mary\" client=\"192.0.2.7\" statements=1"
-                            + " sql=\"SELECT \\\"a\\\",\\n?\\" + "u001b\"");
+                            + " sql=\"SELECT \\\"a\\\",\\n?\\" + "u001b\\" + "u2028\\" + "u202e\\\\\"");
         }
     }
 
