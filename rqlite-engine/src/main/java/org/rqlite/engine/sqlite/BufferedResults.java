@@ -47,7 +47,18 @@ final class BufferedResults implements ResultSink {
 
     @Override
     public void row(Row row) {
-        var copy = new CopiedRow(row);
+        var copy = new CopiedRow(row.size());
+        for (var i = 0; i < copy.size(); i++) {
+            var kind = row.kind(i);
+            Object value = switch (kind) {
+                case NULL -> kind;
+                case INTEGER -> Long.valueOf(row.integer(i));
+                case REAL -> Double.valueOf(row.real(i));
+                case TEXT, BLOB -> row.bytes(i);
+            };
+            count(value instanceof byte[] run ? run.length : 0);
+            copy.set(i, kind, value);
+        }
         add(results -> results.row(copy));
     }
 
@@ -65,50 +76,5 @@ final class BufferedResults implements ResultSink {
         bytes += OVERHEAD_BYTES + size;
         if (bytes > BYTES_MAX) trial.abandon();
         if (trial.isAbandoned()) throw new SinkClosedException("the read starts again");
-    }
-
-    private final class CopiedRow implements Row {
-        private final Kind[] kinds;
-        private final Object[] values;
-
-        CopiedRow(Row row) {
-            kinds = new Kind[row.size()];
-            values = new Object[kinds.length];
-            for (var i = 0; i < kinds.length; i++) {
-                kinds[i] = row.kind(i);
-                values[i] = switch (kinds[i]) {
-                    case NULL -> Kind.NULL;
-                    case INTEGER -> Long.valueOf(row.integer(i));
-                    case REAL -> Double.valueOf(row.real(i));
-                    case TEXT, BLOB -> row.bytes(i);
-                };
-                count(values[i] instanceof byte[] run ? run.length : 0);
-            }
-        }
-
-        @Override
-        public int size() {
-            return kinds.length;
-        }
-
-        @Override
-        public Kind kind(int column) {
-            return kinds[column];
-        }
-
-        @Override
-        public long integer(int column) {
-            return (Long) values[column];
-        }
-
-        @Override
-        public double real(int column) {
-            return (Double) values[column];
-        }
-
-        @Override
-        public byte[] bytes(int column) {
-            return (byte[]) values[column];
-        }
     }
 }

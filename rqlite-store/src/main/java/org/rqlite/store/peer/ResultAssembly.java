@@ -3,17 +3,24 @@ package org.rqlite.store.peer;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.rqlite.api.Column;
 import org.rqlite.api.DatabaseException;
 import org.rqlite.api.ResultSink;
+import org.rqlite.api.Row;
+import org.rqlite.api.Row.Kind;
 import org.rqlite.api.Served;
 import org.rqlite.engine.log.ByteReader;
 import org.rqlite.engine.log.EntryFormatException;
+import org.rqlite.engine.sqlite.CopiedRow;
 
 /// Makes results of the pieces that [ResultPieces] handed out, and hands each over as soon as it is whole. One
 /// thread.
 final class ResultAssembly {
+    // by their tags in a message
+    private static final List<Kind> KINDS = List.of(Kind.NULL, Kind.INTEGER, Kind.REAL, Kind.TEXT, Kind.BLOB);
+
     private final ResultSink sink;
     private byte[] bytes = new byte[0];
     private int from; // the first byte not handed over
@@ -64,7 +71,7 @@ final class ResultAssembly {
             case ResultPieces.COLUMNS -> handOverColumns(in);
             case ResultPieces.ROW -> {
                 if (columns < 0) throw new EntryFormatException("a row without columns");
-                sink.row(ReceivedRow.of(in, columns));
+                sink.row(readRow(in));
             }
             case ResultPieces.ROWS_END -> {
                 columns = -1;
@@ -84,6 +91,24 @@ final class ResultAssembly {
         }
         in.end();
         return Optional.empty();
+    }
+
+    private Row readRow(ByteReader in) {
+        if (columns > in.left()) throw new EntryFormatException("a row cut short");
+        var row = new CopiedRow(columns);
+        for (var i = 0; i < columns; i++) {
+            var tag = in.get();
+            if (tag >= KINDS.size()) throw new EntryFormatException("no kind of value: " + tag);
+            var kind = KINDS.get(tag);
+            Object value = switch (kind) {
+                case NULL -> kind;
+                case INTEGER -> Long.valueOf(in.getSigned());
+                case REAL -> Double.valueOf(Double.longBitsToDouble(in.getLong()));
+                case TEXT, BLOB -> in.getRun();
+            };
+            row.set(i, kind, value);
+        }
+        return row;
     }
 
     private void handOverColumns(ByteReader in) {
