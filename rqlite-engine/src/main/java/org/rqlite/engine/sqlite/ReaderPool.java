@@ -12,7 +12,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +29,6 @@ import org.rqlite.engine.sql.ScriptCache;
 /// turns out to be long. It then waits for a place and starts again.
 final class ReaderPool implements AutoCloseable {
     private static final int PLACES_PER_READER = 4;
-    private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(5); // after which an extra connection closes
 
     private final EngineConfig config;
@@ -39,11 +37,10 @@ final class ReaderPool implements AutoCloseable {
     private final long longNanos;
     private final MemoryGuard memory; // the watchdog's thread only
     private final LargeValues largeValues = new LargeValues(Runtime.getRuntime().maxMemory());
-    private final Thread watchdog =
-            Thread.ofPlatform().name("sqlite-read-watchdog").unstarted(this::watch);
+    private final Ticker watchdog = Ticker.start("sqlite-read-watchdog");
+    private final Runnable watch = this::watch;
 
     private final ReentrantLock lock = new ReentrantLock(); // guards all that follows
-    private final Condition readArrived = lock.newCondition();
     private final List<Worker> workers = new CopyOnWriteArrayList<>(); // the permanent ones first; read without lock
     private final Deque<Read> waiting = new ArrayDeque<>(); // not yet started
     private final Deque<Read> deferred = new ArrayDeque<>(); // waiting for a place
@@ -51,7 +48,6 @@ final class ReaderPool implements AutoCloseable {
     private int placesTaken;
     private int workersStarted;
     private long newestFirstUntilNanos = System.nanoTime();
-    private boolean used; // since the watchdog's last tick
     private boolean closed;
 
     private ReaderPool(EngineConfig config, ScriptCache scripts, boolean foreignKeys, MemoryGuard memory) {
@@ -72,7 +68,6 @@ final class ReaderPool implements AutoCloseable {
             pool.workers.add(pool.new Worker(Reader.open(config, scripts, foreignKeys, pool.largeValues)));
         }
         pool.workers.forEach(worker -> worker.thread.start());
-        pool.watchdog.start();
         return pool;
     }
 
@@ -146,8 +141,7 @@ final class ReaderPool implements AutoCloseable {
             if (waiting.size() >= config.readQueueSizeMax()) throw queueIsFull();
             waiting.add(read);
             dispatch();
-            used = true;
-            readArrived.signal();
+            watchdog.set(watch);
             return read;
         } finally {
             lock.unlock();
@@ -197,30 +191,8 @@ final class ReaderPool implements AutoCloseable {
     }
 
     private void watch() {
-        try {
-            while (true) {
-                awaitReads();
-                LockSupport.parkNanos(TICK_NANOS);
-                if (Thread.interrupted()) return; // the pool is closing
-                memory.check(tick());
-                for (var worker : workers) worker.interruptIfStopped();
-            }
-        } catch (InterruptedException _) {
-            // the pool is closing
-        }
-    }
-
-    private void awaitReads() throws InterruptedException {
-        lock.lock();
-        try {
-            while (!used && shortReads == 0 && placesTaken == 0) {
-                memory.check(List.of());
-                readArrived.await();
-            }
-            used = false;
-        } finally {
-            lock.unlock();
-        }
+        memory.check(tick());
+        for (var worker : workers) worker.interruptIfStopped();
     }
 
     /// Answers the waiting reads that were stopped, and makes room for the others.
@@ -233,7 +205,7 @@ final class ReaderPool implements AutoCloseable {
             deferred.removeIf(Read::answerIfStopped);
             var now = System.nanoTime();
             var watched = new ArrayList<>(workers);
-            watched.removeIf(worker -> worker.read == null || now - worker.begunNanos < TICK_NANOS);
+            watched.removeIf(worker -> worker.read == null || now - worker.begunNanos < Ticker.TICK_NANOS);
             watched.sort(Comparator.comparingLong(worker -> worker.begunNanos - now));
             var excess = waiting.size();
             for (var worker : watched) {
@@ -242,6 +214,7 @@ final class ReaderPool implements AutoCloseable {
                 else if (worker.lane == Lane.TRIAL && excess-- > 0) worker.endTrialIfLong(now);
             }
             dispatch();
+            if (shortReads == 0 && placesTaken == 0) watchdog.clear();
             return watched.stream()
                     .map(worker -> worker.running)
                     .filter(limit -> !limit.equals(ReadLimit.NONE))
@@ -281,8 +254,8 @@ final class ReaderPool implements AutoCloseable {
         } finally {
             lock.unlock();
         }
-        var threads = new ArrayList<>(List.of(watchdog));
-        for (var worker : workers) threads.add(worker.thread);
+        watchdog.close();
+        var threads = workers.stream().map(worker -> worker.thread).toList();
         threads.forEach(Thread::interrupt);
         var interrupted = false;
         for (var thread : threads) {

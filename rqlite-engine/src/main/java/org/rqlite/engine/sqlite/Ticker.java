@@ -6,9 +6,9 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /// A thread that runs a check every 10 ms while there is one. Setting a check wakes the thread only after a second
-/// without any, so that many short drafts cause no context switches.
+/// without any, so that many short drafts or reads cause no context switches.
 final class Ticker implements AutoCloseable {
-    private static final long TICK_NANOS = Duration.ofMillis(10).toNanos();
+    static final long TICK_NANOS = Duration.ofMillis(10).toNanos();
     private static final long IDLE_NANOS = Duration.ofSeconds(1).toNanos();
 
     private final Thread thread;
