@@ -6,12 +6,11 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -67,7 +66,7 @@ public final class TestNode implements AutoCloseable {
     public final AtomicReference<Readiness> readiness = new AtomicReference<>(new Readiness.Ready());
 
     /// The requests that its database saw.
-    public final List<Request> requests = Collections.synchronizedList(new ArrayList<>());
+    public final List<Request> requests = new CopyOnWriteArrayList<>();
 
     /// What happens to those who remove a node or have the leader step down, after it was written down.
     public final AtomicReference<Consumer<Duration>> departure = new AtomicReference<>(_ -> {});
@@ -77,14 +76,14 @@ public final class TestNode implements AutoCloseable {
             new AtomicReference<>(_ -> SnapshotResult.TAKEN);
 
     /// The backups that it was asked for.
-    public final List<Backup> backedUp = Collections.synchronizedList(new ArrayList<>());
+    public final List<Backup> backedUp = new CopyOnWriteArrayList<>();
 
     /// What a backup is; by default a few bytes.
     public final AtomicReference<Backups> backups =
             new AtomicReference<>((_, sink) -> sink.piece(new byte[] {'b', 'y', 't', 'e', 's'}, 0, 5));
 
     /// The databases that were loaded, each with `load` and its time or `boot` before it.
-    public final List<String> loaded = Collections.synchronizedList(new ArrayList<>());
+    public final List<String> loaded = new CopyOnWriteArrayList<>();
 
     /// What becomes of a load, after it was written down.
     public final AtomicReference<Supplier<Served>> load = new AtomicReference<>(() -> new Served(8));
@@ -93,13 +92,13 @@ public final class TestNode implements AutoCloseable {
     public final AtomicReference<Runnable> beforeLoad = new AtomicReference<>(() -> {});
 
     /// The nodes that it was told to remove.
-    public final List<String> removed = Collections.synchronizedList(new ArrayList<>());
+    public final List<String> removed = new CopyOnWriteArrayList<>();
 
     /// The successors that its leader was told to step down for.
-    public final List<Optional<String>> stepDowns = Collections.synchronizedList(new ArrayList<>());
+    public final List<Optional<String>> stepDowns = new CopyOnWriteArrayList<>();
 
     /// What it was halted for.
-    public final List<String> halts = Collections.synchronizedList(new ArrayList<>());
+    public final List<String> halts = new CopyOnWriteArrayList<>();
 
     /// What it counts.
     public final Metrics metrics = new Metrics();

@@ -2,10 +2,9 @@
 package org.rqlite.http.queue;
 
 import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.rqlite.api.CommitUnknownException;
@@ -20,13 +19,13 @@ import org.rqlite.api.Statement;
 /// its door may be held shut.
 final class ListedDatabase implements Database {
     /// The texts written, in order.
-    final List<String> written = Collections.synchronizedList(new ArrayList<>());
+    final List<String> written = new CopyOnWriteArrayList<>();
 
     /// How many statements each request had that was written.
-    final List<Integer> sizes = Collections.synchronizedList(new ArrayList<>());
+    final List<Integer> sizes = new CopyOnWriteArrayList<>();
 
     /// The requests that came, whatever became of them.
-    final List<Request> requests = Collections.synchronizedList(new ArrayList<>());
+    final List<Request> requests = new CopyOnWriteArrayList<>();
 
     /// Requests that have come to the door.
     final AtomicInteger arrived = new AtomicInteger();
