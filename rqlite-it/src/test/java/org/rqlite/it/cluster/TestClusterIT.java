@@ -92,6 +92,7 @@ class TestClusterIT {
         try (var cluster = TestCluster.start(ClusterSpec.of(1).onSmallDisks(96))) {
             var node = cluster.leader();
             node.execute("CREATE TABLE t (a)");
+            node.execute("INSERT INTO t VALUES (0)"); // the first write after a schema change is always drafted
 
             cluster.fullDisk(node);
             // a write that needs no draft: a drafted one would be refused
