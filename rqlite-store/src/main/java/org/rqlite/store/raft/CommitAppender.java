@@ -2,11 +2,13 @@
 package org.rqlite.store.raft;
 
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.util.AwaitForSignal;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class CommitAppender extends GrpcLogAppender {
     private final long afterMillis;
     private final LatchedSignal signal = new LatchedSignal();
+    private final AtomicLong wanted = new AtomicLong(-1); // by the follower, when it last refused a heartbeat
     private volatile boolean asked; // to tell at once; any thread
 
     /// @param after how long a follower may not know of a commit
@@ -74,6 +77,15 @@ final class CommitAppender extends GrpcLogAppender {
         if (knowsAllSent() || !isAnswering()) return wait;
         var sinceSent = sinceSentMillis(); // a commit that took longer wakes nobody, so it is looked for
         return Math.min(wait, sinceSent < afterMillis ? afterMillis - sinceSent : afterMillis);
+    }
+
+    /// Ratis never goes back behind what a follower has once confirmed, unless entries are refused. So a follower that
+    /// has lost the end of its log would wait for the next write. One such answer to a heartbeat may just be late.
+    @Override
+    protected long getNextIndexForInconsistency(long requestFirstIndex, long replyNextIndex) {
+        var isRepeated =
+                requestFirstIndex == RaftLog.INVALID_LOG_INDEX && wanted.getAndSet(replyNextIndex) == replyNextIndex;
+        return isRepeated ? replyNextIndex : super.getNextIndexForInconsistency(requestFirstIndex, replyNextIndex);
     }
 
     private boolean isBehind() {
