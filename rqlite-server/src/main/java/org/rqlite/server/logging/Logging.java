@@ -35,6 +35,8 @@ public final class Logging implements AutoCloseable {
         if (config.raftLevel() == RaftLogLevel.WARN) {
             // warns of each entry that a lost follower does not take; the store says that the follower is lost
             logging.level("org.apache.ratis.grpc.server.GrpcLogAppender", Level.SEVERE);
+            // warns of each call that meets a leader's end or a log that is closing; the store says who leads
+            logging.level("org.apache.ratis.grpc.server.GrpcServerProtocolService", Level.SEVERE);
             // has a stack trace for a successor that does not answer; whoever asked for one is told that none came
             logging.level("org.apache.ratis.server.impl.TransferLeadership", Level.SEVERE);
         }

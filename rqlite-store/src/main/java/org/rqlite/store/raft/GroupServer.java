@@ -3,6 +3,7 @@ package org.rqlite.store.raft;
 
 import java.io.IOException;
 import java.lang.System.Logger.Level;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -83,6 +84,7 @@ final class GroupServer implements AutoCloseable {
         var properties = RaftSettings.of(config);
         if (config.clusterId().isPresent()) {
             var log = RaftConfig.logFolder(config.folder(), config.clusterId().get());
+            if (Files.exists(log)) parts.filter().groupIs(config.clusterId());
             new LogFolder(log).dropCovered(parts.clean().getAsLong(), RaftSettings.RECORD_BYTES_MAX);
             RaftSettings.firstElection(properties, new ConfigurationFile(log).isOfALoneVoter());
         }
@@ -257,7 +259,10 @@ final class GroupServer implements AutoCloseable {
         var current = RaftConfig.logFolder(config.folder(), id.getUuid());
         new LogFolder(current).dropCovered(clean.getAsLong(), RaftSettings.RECORD_BYTES_MAX);
         var request = GroupManagementRequest.newAdd(self, peerId, 0, RaftGroup.valueOf(id, peers), false);
-        var reply = filter.shut(() -> server.groupManagement(request));
+        var reply = filter.shut(() -> {
+            filter.groupIs(Optional.of(id.getUuid()));
+            return server.groupManagement(request);
+        });
         if (!reply.isSuccess()) throw new IOException("cannot make the group " + id, reply.getException());
         ForcedFile.forceFolder(current);
         ForcedFile.forceFolder(current.resolveSibling("."));
@@ -270,11 +275,13 @@ final class GroupServer implements AutoCloseable {
         if (division.getInfo().getLifeCycleState() == LifeCycle.State.EXCEPTION) {
             throw new IOException("the log of " + id + " does not open");
         }
+        filter.groupIs(Optional.of(id.getUuid()));
         state.groupIs(Optional.of(Group.of(id, division)));
     }
 
     private void remove(RaftGroupId id, boolean delete) throws IOException {
         state.groupIs(Optional.empty()); // so that nobody takes its end for a failure
+        filter.groupIs(Optional.empty());
         var reply = server.groupManagement(GroupManagementRequest.newRemove(self, peerId, 0, id, delete, false));
         if (!reply.isSuccess()) throw new IOException("cannot leave the group " + id, reply.getException());
     }

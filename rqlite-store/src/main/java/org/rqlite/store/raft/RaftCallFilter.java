@@ -4,6 +4,7 @@ package org.rqlite.store.raft;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Supplier;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
@@ -17,6 +18,7 @@ import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
 import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.apache.ratis.thirdparty.io.grpc.Status;
+import org.apache.ratis.util.ProtoUtils;
 import org.rqlite.store.disk.VoteFolder;
 
 /// Stands at the node-to-node port: lets through what nodes say to each other, unless a division is just being
@@ -37,6 +39,8 @@ final class RaftCallFilter implements ServerInterceptor {
     private final Supplier<Optional<VoteFolder>> votes;
     private final SnapshotCalls calls;
     private final OpeningGate gate = new OpeningGate();
+    private volatile Optional<UUID> open = Optional.empty(); // the group whose messages Ratis takes
+    private volatile boolean isQuiet; // once it has logged a message to another group, or has had a group
 
     /// Told of each call of a leader for a snapshot, before Ratis is. Must not block.
     @FunctionalInterface
@@ -60,6 +64,13 @@ final class RaftCallFilter implements ServerInterceptor {
         return gate.shut(opening);
     }
 
+    /// Says which group Ratis has. It would log a stack trace for each message to another one, and a node that has
+    /// replaced a member gets those until it has joined.
+    void groupIs(Optional<UUID> cluster) {
+        if (cluster.isPresent()) isQuiet = true;
+        open = cluster;
+    }
+
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
@@ -76,14 +87,31 @@ final class RaftCallFilter implements ServerInterceptor {
 
     /// The id of the node for which a message of Ratis is meant.
     static Optional<String> addressee(Object message) {
-        Optional<RaftRpcRequestProto> head = switch (message) {
+        return head(message).map(request -> request.getReplyId().toStringUtf8());
+    }
+
+    private static Optional<RaftRpcRequestProto> head(Object message) {
+        return switch (message) {
             case AppendEntriesRequestProto request -> Optional.of(request.getServerRequest());
             case RequestVoteRequestProto request -> Optional.of(request.getServerRequest());
             case InstallSnapshotRequestProto request -> Optional.of(request.getServerRequest());
             case StartLeaderElectionRequestProto request -> Optional.of(request.getServerRequest());
             default -> Optional.empty();
         };
-        return head.map(request -> request.getReplyId().toStringUtf8());
+    }
+
+    private boolean isOfOpenGroup(RaftRpcRequestProto head) {
+        var cluster =
+                Optional.of(ProtoUtils.toRaftGroupId(head.getRaftGroupId()).getUuid());
+        if (cluster.equals(open)) return true;
+        if (!isQuiet) {
+            isQuiet = true;
+            LOG.log(
+                    Level.INFO,
+                    () -> "node %s takes this node for a member of cluster %s, which it has not joined yet"
+                            .formatted(head.getRequestorId().toStringUtf8(), cluster.get()));
+        }
+        return false;
     }
 
     private void overhear(Object message) {
@@ -112,10 +140,18 @@ final class RaftCallFilter implements ServerInterceptor {
                 refuse("node " + self + " answers at the address of node " + meant);
                 return;
             }
-            overhear(message);
-            if (gate.pass(() -> super.onMessage(message))) return;
+            if (gate.pass(() -> take(message))) return;
             LOG.log(Level.WARNING, "opening the log takes long, a call is refused");
             refuse("the log is being opened");
+        }
+
+        private void take(Q message) {
+            if (head(message).map(RaftCallFilter.this::isOfOpenGroup).orElse(true)) {
+                overhear(message);
+                super.onMessage(message);
+            } else {
+                refuse("node " + self + " is not in this cluster");
+            }
         }
 
         private void refuse(String why) {

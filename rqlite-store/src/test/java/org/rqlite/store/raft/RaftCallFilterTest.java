@@ -11,6 +11,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.UUID;
 import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
@@ -109,9 +110,19 @@ class RaftCallFilterTest {
                 .isEqualTo("UNAVAILABLE node n1 answers at the address of node n3");
     }
 
+    @Test
+    void aMessageOfAnotherClusterDoesNotReachRatis() {
+        assertThat(call.status(RaftCallFilter.VOTE, vote("n1", new UUID(7, 7))))
+                .isEqualTo("UNAVAILABLE node n1 is not in this cluster");
+    }
+
     private static byte[] vote(String of) {
-        var group = RaftGroupIdProto.newBuilder()
-                .setId(RaftGroupId.valueOf(Requests.CLUSTER).toByteString());
+        return vote(of, Requests.CLUSTER);
+    }
+
+    private static byte[] vote(String of, UUID cluster) {
+        var group =
+                RaftGroupIdProto.newBuilder().setId(RaftGroupId.valueOf(cluster).toByteString());
         return RequestVoteRequestProto.newBuilder()
                 .setServerRequest(RaftRpcRequestProto.newBuilder()
                         .setRequestorId(ByteString.copyFromUtf8("n2"))
