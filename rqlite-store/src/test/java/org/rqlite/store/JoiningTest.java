@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.rqlite.api.Formation;
 import org.rqlite.api.Peer;
 import org.rqlite.api.Readiness;
+import org.rqlite.testkit.Eventually;
 import org.rqlite.testkit.Ports;
 
 /// Nodes that come to a cluster which is there: new ones, old ones at other places, and those that must stay out.
@@ -56,6 +57,23 @@ class JoiningTest {
         StoreCluster.eventually(
                 () -> assertThat(fourth.store().services().cluster().readiness(true, WAIT))
                         .isEqualTo(new Readiness.Ready()));
+    }
+
+    @Test
+    void aNewReadReplicaStaysReadyFromTheMomentItNamesALeader() {
+        var replica = cluster.add();
+        replica.configured = config -> config.with(new StoreConfig.Forming(false, 0, List.of()));
+        var view = replica.open().store().services().cluster();
+        var leader = cluster.awaitLeader().address();
+        var _ = Thread.ofVirtual().start(() -> replica.store().formation().join(leader, WAIT));
+
+        assertThat(Eventually.closelyWithin(
+                        StoreCluster.LONG, () -> view.leader().isPresent()))
+                .isTrue();
+
+        var hasLapsed = Eventually.closelyWithin(
+                Duration.ofSeconds(2), () -> !view.readiness(false, WAIT).equals(new Readiness.Ready()));
+        assertThat(hasLapsed).isFalse();
     }
 
     @Test

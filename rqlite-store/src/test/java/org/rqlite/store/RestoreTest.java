@@ -35,6 +35,7 @@ class RestoreTest {
 
             assertThat(node.store().services().cluster().readiness(false, StoreCluster.LONG))
                     .isEqualTo(new Readiness.StoreNotReady());
+            assertThat(node.store().services().cluster().leader()).isEmpty();
             assertThatThrownBy(() -> node.execute("CREATE TABLE early(x)")).isInstanceOf(NotReadyException.class);
             assertThatThrownBy(() -> node.query(ConsistencyLevel.LINEARIZABLE, TABLES))
                     .isInstanceOf(NotReadyException.class);
@@ -102,9 +103,14 @@ class RestoreTest {
 
     private static void lead(ClusterNode node) {
         StoreCluster.eventually(() -> {
-            if (!node.leads()) node.store().services().cluster().stepDown(Optional.of(node.id), Duration.ofSeconds(5));
-            assertThat(node.leads()).isTrue();
+            if (!leads(node)) node.store().services().cluster().stepDown(Optional.of(node.id), Duration.ofSeconds(5));
+            assertThat(leads(node)).isTrue();
         });
+    }
+
+    /// A node that is to restore names no leader, not even itself.
+    private static boolean leads(ClusterNode node) {
+        return node.store().formation().verifyLeadership(Duration.ofSeconds(5));
     }
 
     private static void awaitTurn(ClusterNode node, Restore.Turn turn) {

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -34,11 +35,13 @@ public final class ClusterView implements Cluster {
     private final Self self;
     private final String version;
     private final Supplier<Readiness> database;
+    private final BooleanSupplier isRestoring;
     private final Duration leaderWait;
     private final DatabaseCounters counters;
     private volatile Supplier<String> wayIn = () -> "";
 
     /// @param database whether this node's database can serve
+    /// @param isRestoring whether the node waits for an automatic restore
     /// @param leaderWait longest wait for a leader
     /// @param counters of snapshots
     public ClusterView(
@@ -49,6 +52,7 @@ public final class ClusterView implements Cluster {
             Self self,
             String version,
             Supplier<Readiness> database,
+            BooleanSupplier isRestoring,
             Duration leaderWait,
             DatabaseCounters counters) {
         this.node = node;
@@ -58,6 +62,7 @@ public final class ClusterView implements Cluster {
         this.self = self;
         this.version = version;
         this.database = database;
+        this.isRestoring = isRestoring;
         this.leaderWait = leaderWait;
         this.counters = counters;
     }
@@ -71,7 +76,8 @@ public final class ClusterView implements Cluster {
     @Override
     public Optional<Peer> leader() {
         var id = node.servingLeader();
-        if (id.isEmpty() || !knowsItself()) return Optional.empty();
+        if (id.isEmpty() || !knowsItself() || forming.isDismissed() || isRestoring.getAsBoolean())
+            return Optional.empty();
         if (id.get().equals(self.id())) return Optional.of(peer(self.member()));
         return records().stream()
                 .filter(member -> member.id().equals(id.get()))

@@ -3,6 +3,7 @@ package org.rqlite.store.raft;
 
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.apache.ratis.util.LifeCycle;
 import org.rqlite.engine.log.TermIndex;
 import org.rqlite.store.apply.AppliedState;
 
@@ -65,7 +66,9 @@ public final class LocalRaftState implements RaftState {
         var division = here.get().division();
         var term = division.getInfo().getCurrentTerm();
         var leader = Optional.ofNullable(division.getInfo().getLeaderId()).map(Object::toString);
-        if (leader.isEmpty()) return Optional.empty();
+        // a new read replica opens its log anew once it is a member, and then knows no leader for a moment
+        var isStarting = division.getInfo().getLifeCycleState() == LifeCycle.State.STARTING;
+        if (leader.isEmpty() || isStarting) return Optional.empty();
         var serves = leader.get().equals(self) ? readyTerm().equals(OptionalLong.of(term)) : hasBegun(here.get(), term);
         return serves && division.getInfo().getCurrentTerm() == term ? leader : Optional.empty();
     }

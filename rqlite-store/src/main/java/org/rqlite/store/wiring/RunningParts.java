@@ -14,7 +14,6 @@ import org.rqlite.store.load.ClusterLoads;
 import org.rqlite.store.load.LoadForwarding;
 import org.rqlite.store.membership.ClusterMembership;
 import org.rqlite.store.membership.ClusterView;
-import org.rqlite.store.read.ReadLevels;
 import org.rqlite.store.request.ClusterDatabase;
 import org.rqlite.store.request.ClusterRequests;
 import org.rqlite.store.request.ForwardCounters;
@@ -93,9 +92,21 @@ record RunningParts(
                 database,
                 () -> raft.applied().record().map(ReplicatedRecord::connection));
         var version = config.identity().version();
-        Supplier<Readiness> readiness = () -> readiness(local.levels(), parts);
+        Supplier<Readiness> readiness = () -> parts.engine()
+                .probe()
+                .<Readiness>map(Readiness.DatabaseNotOk::new)
+                .orElseGet(Readiness.Ready::new);
         var cluster = new ClusterView(
-                raft, membership, client, book, self, version, readiness, local.leaderWait(), consensus.counters());
+                raft,
+                membership,
+                client,
+                book,
+                self,
+                version,
+                readiness,
+                local.levels()::isRestoring,
+                local.leaderWait(),
+                consensus.counters());
         var verifier = verifier(config, parts, around, consensus, membership);
         consensus
                 .handler()
@@ -127,14 +138,6 @@ record RunningParts(
                         new VerifyCounters(around.metrics()),
                         around.halt()),
                 config.verifyInterval());
-    }
-
-    private static Readiness readiness(ReadLevels levels, StorageParts parts) {
-        if (levels.isRestoring()) return new Readiness.StoreNotReady();
-        return parts.engine()
-                .probe()
-                .<Readiness>map(Readiness.DatabaseNotOk::new)
-                .orElseGet(Readiness.Ready::new);
     }
 
     /// Stops the parts in an order in which none is called after it has stopped.
