@@ -136,6 +136,29 @@ class PermissionsIT {
 
     @Tag("full")
     @Test
+    void aUserWhoMayOnlyAddReadReplicasCannotTakeTheIdOrAddressOfAVoter() throws IOException {
+        var auth = Locks.make(folder).auth();
+        try (var cluster = TestCluster.start(ClusterSpec.of(3).with(auth).with("-join-as", "join"))) {
+            var leader = cluster.leader();
+            var voter = cluster.followers().getFirst();
+            voter.crash();
+            cluster.wipe(voter);
+            var replica = List.of("-join-as", "join-read-only", "-raft-non-voter", "-join-attempts", "2");
+            var flags = Locks.all(auth, replica, List.of("-join", leader.place().advertised()));
+
+            for (var id : List.of(voter.id(), "other")) {
+                try (var claimant = new TestNode(id, folder.resolve(id), voter::place, flags)) {
+                    claimant.launch().awaitLog("replacing a voter needs the join permission");
+                }
+            }
+
+            assertThat(leader.client().body("/nodes")).contains("\"" + voter.id() + "\"");
+            assertThat(leader.log()).doesNotContain("removed node");
+        }
+    }
+
+    @Tag("full")
+    @Test
     void aNodeJoinsAndLeavesAsTheLeadersFileAllows() throws IOException {
         var locks = Locks.make(folder);
         var own = Files.writeString(folder.resolve("own.json"), "[{\"username\":\"*\",\"perms\":[\"all\"]}]");

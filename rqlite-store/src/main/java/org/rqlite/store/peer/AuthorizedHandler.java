@@ -114,12 +114,18 @@ record AuthorizedHandler(PeerHandler node, Authorizer authorizer, Caller caller,
     }
 
     private Optional<Answer> refusal(Greeting from, Question question) {
-        var needed = permissions(question);
+        var displaces = question instanceof Question.Join && node.displacesVoter(from);
+        var needed = displaces ? Set.of(Permission.JOIN) : permissions(question);
         try {
             if (needed.isEmpty() || changesNoMember(from, question) || allows(question, needed))
                 return Optional.empty();
         } catch (OverloadedException e) {
             return Optional.of(new Answer.Refused(String.valueOf(e.getMessage())));
+        }
+        if (displaces && question instanceof Question.Join(var voter) && !voter) {
+            return Optional.of(new Answer.Refused(RefusedException.UNAUTHORIZED
+                    + ": this node has the id or the address of a voter, and replacing a voter needs the join"
+                    + " permission: give this node a -node-id and an address of its own"));
         }
         var cure = ": set -join-as to a user with the join permission, and give the password that node "
                 + greeting().member().id() + " knows";

@@ -30,6 +30,11 @@ public interface PeerHandler {
         return false;
     }
 
+    /// Whether a voter would be removed if this node joined: it has a voter's id or address, but not its data.
+    default boolean displacesVoter(Greeting node) {
+        return false;
+    }
+
     /// Answers a question.
     ///
     /// @param from who asks; of this node's cluster or of none, but for [Question.Meta]

@@ -92,6 +92,17 @@ final class PeerRequestHandler implements PeerHandler {
     }
 
     @Override
+    public boolean displacesVoter(Greeting node) {
+        var now = open;
+        if (now == null) return false; // and nobody joins
+        var newcomer = node.member();
+        if (isVoter(node) && !isMember(node)) return true;
+        return now.raft().members().voters().stream()
+                .filter(id -> !id.equals(newcomer.id()))
+                .anyMatch(id -> now.book().addressOf(id).equals(Optional.of(newcomer.raftAddress())));
+    }
+
+    @Override
     public Answer answer(Greeting from, Question question) {
         counters.asked(question);
         var now = open;
