@@ -118,7 +118,7 @@ class ClusterMistakesIT {
         assertThat(node.awaitExit()).isEqualTo(1);
         assertThat(node.log())
                 .contains("clustering failure: node is the only node in a single-node cluster, joining other clusters"
-                        + " not supported: to move this node, give it an empty data directory");
+                        + " not supported: start it without -join");
     }
 
     @Tag("full")

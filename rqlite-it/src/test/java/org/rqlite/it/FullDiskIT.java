@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -33,6 +35,19 @@ class FullDiskIT {
     @AfterEach
     void unmount() {
         if (disk != null) disk.close();
+    }
+
+    @Test
+    void startsOnAFullDiskIfTheWalThatItDiscardsIsWhatFillsIt() throws Exception {
+        try (var node = new TestNode(disk.folder().resolve("data"), "-disk-reserve", "0").start()) {
+            node.execute("CREATE TABLE t (n)");
+            node.crash();
+            var wal = node.data().resolve("db/db.sqlite-wal");
+            Files.write(wal, new byte[BALLAST_BYTES / 2], StandardOpenOption.APPEND);
+            disk.fill();
+
+            node.start().execute("INSERT INTO t VALUES (1)");
+        }
     }
 
     /// First the WAL fills the disk, then the log does.

@@ -62,6 +62,25 @@ public record StoreConfig(
                 SLOW_THRESHOLD);
     }
 
+    /// The same store with another way into a cluster.
+    ///
+    /// @param other in place of [#forming()]
+    /// @return a changed copy
+    public StoreConfig with(Forming other) {
+        return new StoreConfig(
+                dataFolder,
+                identity,
+                addresses,
+                foreignKeys,
+                other,
+                ending,
+                raft,
+                snapshots,
+                sqlite,
+                verifyInterval,
+                slowThreshold);
+    }
+
     /// Who the node is.
     ///
     /// @param nodeId unique in the cluster, never changed; empty for the one on disk or else the advertised

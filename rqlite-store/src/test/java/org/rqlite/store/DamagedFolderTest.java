@@ -12,11 +12,17 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Arrays;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.rqlite.security.PeerSecurity;
+import org.rqlite.store.inspect.Checkup;
 import org.rqlite.store.wiring.Crashes;
 import org.rqlite.testkit.Eventually;
 
@@ -82,7 +88,7 @@ class DamagedFolderTest {
         bytes[endOf(bytes) / 2] ^= 1;
         Files.write(log, bytes);
 
-        refuses("log file " + log + " is damaged at byte", "load your latest backup");
+        refuses("log file " + log + " is damaged at byte", "\"rqlited recover " + data + "\" makes");
     }
 
     @Test
@@ -109,7 +115,7 @@ class DamagedFolderTest {
     void refusesADatabaseWithoutItsLog() throws IOException {
         Files.move(data.resolve("raft"), temp.resolve("elsewhere"));
 
-        refuses("the log is missing", "put the directory back");
+        refuses("the log is missing", "rqlited recover -from FILE");
     }
 
     @Test
@@ -157,6 +163,90 @@ class DamagedFolderTest {
         Files.write(file, bytes);
     }
 
+    /// Whatever file it is, the start names it and the cure, a checkup says the same, and neither changes anything.
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            node.json       | empty  | node.json is damaged
+            node.json       | delete | node.json is missing
+            founding        | garble | founding is damaged
+            raft-meta       | empty  | raft-meta is damaged
+            raft-meta       | delete | raft-meta is missing
+            raft-meta.conf  | garble | raft-meta.conf is damaged
+            log_0-.*        | garble | is damaged at byte
+            log_0-.*        | halve  | log_
+            log_inprogress.*| garble | is damaged at byte
+            """)
+    void refusesEachDamagedFileAsACheckupForetells(String name, String harm, String fault) throws IOException {
+        var file = find(name);
+        var bytes = Files.readAllBytes(file);
+        switch (harm) {
+            case "delete" -> Files.delete(file);
+            case "empty" -> Files.write(file, new byte[0]);
+            case "halve" -> Files.write(file, Arrays.copyOf(bytes, bytes.length / 2));
+            default -> {
+                var at = name.endsWith(".conf") ? 0 : endOf(bytes) / 2;
+                Arrays.fill(bytes, at, at + 4, (byte) 0x7f);
+                Files.write(file, bytes);
+            }
+        }
+        var before = contents();
+
+        var problems = checkup().start(false);
+
+        assertThat(problems).singleElement().satisfies(problem -> {
+            assertThat(problem.isFatal()).isTrue();
+            assertThat(problem.fault()).contains(fault);
+            refuses(problem.fault() + ": " + problem.cure(), "\"rqlited recover " + data + "\" makes");
+        });
+        assertThat(contents()).isEqualTo(before);
+    }
+
+    @Test
+    void aCheckupFindsALostDatabaseAndAWrongFlag() throws IOException {
+        assertThat(checkup().start(false)).isEmpty();
+        assertThat(checkup().start(true)).singleElement().asString().contains("isFatal=true", "with -fk=false");
+
+        rot(data.resolve("db/db.sqlite"));
+        assertThat(checkup().start(false)).as("the log rebuilds it").isEmpty();
+
+        Files.delete(find("log_0-.*"));
+        assertThat(checkup().start(false)).singleElement().asString().contains("isFatal=true", "fails its checksum");
+    }
+
+    @Test
+    void refusesAPurgedLogWithoutItsConfiguration() throws IOException {
+        try (var node = TestNode.started(data)) {
+            node.restart();
+        }
+        try (var segments = Files.newDirectoryStream(find("raft-meta").getParent(), "log_*")) {
+            for (var segment : segments) Files.delete(segment);
+        }
+        Files.delete(find("raft-meta.conf"));
+
+        refuses("raft-meta.conf is missing or empty");
+    }
+
+    private Checkup checkup() {
+        return new Checkup(data, "n1", "127.0.0.1:1", PeerSecurity.none());
+    }
+
+    private Path find(String name) throws IOException {
+        try (var files = Files.walk(data)) {
+            return files.filter(file -> file.getFileName().toString().matches(name))
+                    .findFirst()
+                    .orElseThrow();
+        }
+    }
+
+    private Map<Path, Integer> contents() throws IOException {
+        var contents = new TreeMap<Path, Integer>();
+        try (var files = Files.walk(data)) {
+            for (var file : files.filter(Files::isRegularFile).toList())
+                contents.put(file, Arrays.hashCode(Files.readAllBytes(file)));
+        }
+        return contents;
+    }
+
     @Test
     void refusesAFolderThatIsInUse() {
         try (var _ = TestNode.started(data)) {
@@ -179,11 +269,7 @@ class DamagedFolderTest {
     }
 
     private Path openSegment() throws IOException {
-        try (var files = Files.walk(data.resolve("raft"))) {
-            return files.filter(file -> file.getFileName().toString().startsWith("log_inprogress_"))
-                    .findFirst()
-                    .orElseThrow();
-        }
+        return find("log_inprogress_.*");
     }
 
     /// Where the zeros of the preallocated rest begin.

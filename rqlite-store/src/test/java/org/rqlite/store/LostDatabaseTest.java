@@ -121,7 +121,7 @@ class LostDatabaseTest {
         assertThatThrownBy(alone::open)
                 .isInstanceOf(StoreException.class)
                 .hasMessageContaining("there is no database in")
-                .hasMessageContaining("load your latest backup");
+                .hasMessageContaining("rqlited recover -from FILE");
 
         assertThat(sizes(raft)).isEqualTo(before);
         cluster.nodes().remove(alone);

@@ -71,6 +71,14 @@ public final class JsonDocument {
                 : Optional.empty();
     }
 
+    /// `true` or `false`.
+    ///
+    /// @param path as for [#text]
+    /// @return empty if neither stands there
+    public Optional<Boolean> toggle(String... path) {
+        return at(path) instanceof JsonValue.Toggle(var on) ? Optional.of(on) : Optional.empty();
+    }
+
     /// The elements of an array, or the values of an object.
     ///
     /// @param path as for [#text]

@@ -86,7 +86,7 @@ public final class TargetFormation implements FormationStrategy {
         if (formation.stage() instanceof Formation.Stage.Inside inside && inside.selfOnly()) {
             throw new FormationException(
                     "node is the only node in a single-node cluster, joining other clusters not supported:"
-                            + " to move this node, give it an empty data directory");
+                            + " start it without -join; if its data is not needed, empty its data directory instead");
         }
         new JoinLoop(formation, config, time).run();
     }

@@ -111,7 +111,7 @@ class TargetFormationTest {
 
         assertThatThrownBy(() -> run(Configs.join(B)))
                 .hasMessage("node is the only node in a single-node cluster, joining other clusters not supported:"
-                        + " to move this node, give it an empty data directory");
+                        + " start it without -join; if its data is not needed, empty its data directory instead");
         assertThat(formation.calls).isEmpty();
     }
 

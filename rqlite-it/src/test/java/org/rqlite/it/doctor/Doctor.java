@@ -30,6 +30,13 @@ public record Doctor(List<String> prefix, Map<String, String> environment) {
         return new Doctor(List.of(prefix), Map.of());
     }
 
+    /// With the names of other nodes that a node of a test cluster knows.
+    public static Doctor beside(TestNode node) {
+        return new Doctor(
+                List.of(),
+                Map.of("JAVA_TOOL_OPTIONS", String.join(" ", node.place().javaOptions())));
+    }
+
     /// What it prints for programs.
     public Diagnosis asked(List<String> flags) {
         var printed = printed(Stream.concat(Stream.of("-json"), flags.stream()).toList());

@@ -38,7 +38,7 @@ public final class Doctor {
         return new Doctor(
                 List.of(
                         new FlagCheck(line, providers.keySet()),
-                        new FolderCheck(line),
+                        new FolderCheck(line, own.security().peers()),
                         new ForceCheck(line),
                         new LimitCheck(),
                         new AddressCheck(line),

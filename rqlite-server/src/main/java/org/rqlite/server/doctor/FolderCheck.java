@@ -6,14 +6,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.rqlite.security.PeerSecurity;
+import org.rqlite.server.flags.Addresses;
 import org.rqlite.server.flags.CommandLine;
 import org.rqlite.server.node.DataDirectory;
+import org.rqlite.server.node.PeersFile;
+import org.rqlite.store.StoreException;
+import org.rqlite.store.inspect.Checkup;
 import org.rqlite.store.inspect.FolderState;
+import org.rqlite.store.recovery.Startup;
 
-/// The data folder: whether it can be written, who uses it, whose it is, how much room there is.
+/// The data directory: whether it can be written, who uses it, whose it is, how much room there is, and whether a node
+/// would start on it and get a leader.
 ///
 /// @param line the flags
-record FolderCheck(CommandLine line) implements Check {
+/// @param security with which the node would call the other members
+record FolderCheck(CommandLine line, PeerSecurity security) implements Check {
     private static final long ROOM_LEAST = 100L << 20;
     private static final long ROOM_GOOD = 1L << 30;
 
@@ -57,8 +65,6 @@ record FolderCheck(CommandLine line) implements Check {
                         name(),
                         folder + " is in use by process " + holder,
                         "a second node cannot start on it; if that process is this node, no action is needed")));
-        state.damage()
-                .ifPresent(damage -> findings.add(Finding.error(name(), damage, "follow the advice in the message")));
         state.node().ifPresent(node -> {
             var wanted = line.word("node-id");
             if (!wanted.isEmpty() && !wanted.equals(node.nodeId())) {
@@ -68,5 +74,29 @@ record FolderCheck(CommandLine line) implements Check {
                         "start with -node-id " + node.nodeId() + ", or give the new node an empty data directory"));
             }
         });
+        start(folder, state, findings);
+    }
+
+    private void start(Path folder, FolderState state, List<Finding> findings) throws IOException {
+        var address = Addresses.raftAdvertised(line);
+        var id = line.word("node-id");
+        var checkup = new Checkup(folder, id.isEmpty() ? address : id, address, security);
+        var problems = state.holder().isEmpty() ? checkup.start(line.toggle("fk")) : List.<Checkup.Problem>of();
+        problems.forEach(problem -> findings.add(finding(name(), problem)));
+        if (problems.isEmpty()) checkup.majority().ifPresent(problem -> findings.add(finding("majority", problem)));
+        try {
+            if (PeersFile.read(folder).isEmpty()) return;
+            findings.add(Finding.warning(
+                    name(),
+                    "the next start recovers the cluster from the nodes in " + Startup.peersFile(folder),
+                    "delete that file unless the other nodes are gone for good"));
+        } catch (StoreException e) {
+            findings.add(Finding.error(name(), String.valueOf(e.getMessage()), ""));
+        }
+    }
+
+    private static Finding finding(String check, Checkup.Problem problem) {
+        return new Finding(
+                check, problem.isFatal() ? Severity.ERROR : Severity.WARNING, problem.fault(), problem.cure());
     }
 }

@@ -117,7 +117,7 @@ final class NetworkFlags {
                             "bootstrap-expect-timeout",
                             DURATION,
                             "120s",
-                            "Maximum time to join or form a cluster, after which the node exits with code 1"),
+                            "Maximum time to join, form or recover a cluster, after which the node exits with code 1"),
                     Flag.built(
                             "disco-mode",
                             STRING,

@@ -22,6 +22,9 @@ public final class DataDirectory {
     /// @return the first obstacle
     /// @throws IOException if the folder cannot be looked at
     public static Optional<Obstacle> obstacle(Path folder) throws IOException {
+        if (folder.toString().indexOf('?') >= 0) { // SQLite's driver takes what follows it for settings
+            return Optional.of(new Obstacle(folder + " has a '?' in its path", "choose another name"));
+        }
         var there = existing(folder);
         if (!Files.isDirectory(there)) {
             return Optional.of(new Obstacle(there + " cannot be written to: it is a file", "choose another path"));

@@ -26,6 +26,7 @@ import org.rqlite.server.status.ProcessMetrics;
 import org.rqlite.server.status.Program;
 import org.rqlite.server.status.StatusSources;
 import org.rqlite.store.StoreException;
+import org.rqlite.store.recovery.Startup;
 import org.rqlite.store.wiring.Store;
 
 /// A running node: its parts, in the order in which they start and stop. Several may live in one JVM.
@@ -186,7 +187,7 @@ public final class Node implements AutoCloseable {
 
     private Store open(LateStore late, Metrics metrics) {
         try {
-            var opened = Store.open(
+            var startup = new Startup(
                     config.store(surroundings.program().version().version(), apiUrl()),
                     new Store.Surroundings(
                             surroundings.halt(),
@@ -195,7 +196,9 @@ public final class Node implements AutoCloseable {
                             metrics,
                             UnaryOperator.identity(),
                             late::opening,
-                            security.peers()));
+                            security.peers()),
+                    config.formation().boot().timeout());
+            var opened = startup.open(PeersFile.read(config.dataFolder()));
             late.open(opened);
             return opened;
         } catch (RuntimeException e) {

@@ -18,10 +18,6 @@ final class Preparation {
     /// @throws StartException if there is an [Obstacle]; nothing was changed
     static void run(ServerConfig config, Security security) {
         var folder = config.dataFolder();
-        // SQLite's driver takes what follows it for settings
-        if (folder.toAbsolutePath().toString().indexOf('?') >= 0) {
-            throw new StartException("data directory " + folder + " has a '?' in its path: choose another name");
-        }
         refuseObstacles(config);
         try {
             Files.createDirectories(folder);

@@ -21,6 +21,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rqlite.security.PeerSecurity;
 import org.rqlite.server.flags.CommandLine;
 import org.rqlite.server.flags.FlagParser;
 import org.rqlite.server.flags.ParseOutcome;
@@ -71,7 +72,7 @@ class DoctorTest {
         assertThat(holder.inputReader().readLine()).isEqualTo("held");
         Files.writeString(data.resolve("pid"), "4711 2026-01-01T00:00:00Z");
 
-        assertThat(new FolderCheck(line("")).look())
+        assertThat(new FolderCheck(line(""), PeerSecurity.none()).look())
                 .anySatisfy(finding -> assertThat(finding.text()).contains("in use by process 4711"));
     }
 
@@ -94,17 +95,19 @@ class DoctorTest {
                 data.resolve("node.json"),
                 "{\"format\":1,\"node_id\":\"n1\",\"incarnation\":\"7d530000-0000-4000-8000-000000000001\",\"start_counter\":1}");
 
-        assertError(new FolderCheck(line("-node-id n2")).look(), "it belongs to node n1, but -node-id is n2");
+        assertError(
+                new FolderCheck(line("-node-id n2"), PeerSecurity.none()).look(),
+                "it belongs to node n1, but -node-id is n2");
 
         Files.writeString(data.resolve("node.json"), "{");
-        assertError(new FolderCheck(line("-node-id n2")).look(), "node.json is damaged");
+        assertError(new FolderCheck(line("-node-id n2"), PeerSecurity.none()).look(), "node.json is damaged");
     }
 
     @Test
     void findsADataFolderThatIsNone() throws Exception {
         Files.writeString(temp.resolve("data"), "a file");
 
-        assertError(new FolderCheck(line("")).look(), "cannot be written");
+        assertError(new FolderCheck(line(""), PeerSecurity.none()).look(), "cannot be written");
     }
 
     @Test
@@ -139,12 +142,14 @@ class DoctorTest {
         var data = Files.createDirectories(temp.resolve("data"));
         Files.writeString(data.resolve("raft.db"), "");
 
-        assertThat(new FolderCheck(line("")).look()).singleElement().satisfies(finding -> {
-            assertThat(finding.text()).startsWith(data + " is a data directory of rqlite");
-            assertThat(finding.cure()).contains("take a backup");
-        });
+        assertThat(new FolderCheck(line(""), PeerSecurity.none()).look())
+                .singleElement()
+                .satisfies(finding -> {
+                    assertThat(finding.text()).startsWith(data + " is a data directory of rqlite");
+                    assertThat(finding.cure()).contains("take a backup");
+                });
         Files.writeString(data.resolve("db.sqlite"), "");
-        assertThat(new FolderCheck(line("")).look())
+        assertThat(new FolderCheck(line(""), PeerSecurity.none()).look())
                 .singleElement()
                 .extracting(Finding::cure)
                 .asString()

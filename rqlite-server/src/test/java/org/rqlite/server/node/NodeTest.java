@@ -243,7 +243,7 @@ class NodeTest {
 
         assertThatThrownBy(() -> startOnly("", odd))
                 .isInstanceOf(StartException.class)
-                .hasMessage("data directory " + odd + " has a '?' in its path: choose another name");
+                .hasMessageEndingWith(odd + " has a '?' in its path: choose another name");
         assertThat(odd).doesNotExist();
     }
 

@@ -374,13 +374,7 @@ public final class DatabaseFolder {
             var last = markers.read(Kind.CLEAN) instanceof MarkerFiles.Found.Present(Marker clean)
                     ? Optional.of(new Recovered.At(clean.at(), clean.record()))
                     : Optional.<Recovered.At>empty();
-            return new Recovered.Lost(
-                    ("no usable database in %s (%s), and the log in %s no longer holds all writes:"
-                                    + " \"rqlited recover -from FILE %s\" makes a new cluster of this node alone from a"
-                                    + " database file that you choose, either your latest backup or, if it is intact, %s")
-                            .formatted(folder, why, log.folder(), folder.getParent(), databaseFile()),
-                    last,
-                    Optional.empty());
+            return new Recovered.Lost(StoppedDatabase.lost(folder, why), last, Optional.empty());
         }
         for (var file : new Path[] {databaseFile(), walFile(), sharedMemoryFile(), incomingFile(), loaded().file()})
             ForcedFile.delete(file);

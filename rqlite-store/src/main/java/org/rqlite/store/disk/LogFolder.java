@@ -2,6 +2,7 @@
 package org.rqlite.store.disk;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -17,6 +18,7 @@ import java.util.regex.Pattern;
 /// @param folder may not exist
 public record LogFolder(Path folder) {
     private static final Pattern SEGMENT = Pattern.compile("log_(?:inprogress_(\\d+)|(\\d+)-(\\d+))");
+    private static final Pattern TERM = Pattern.compile("(?m)^term=\\d{1,18}$");
 
     /// The index of the first entry on the disk.
     ///
@@ -80,7 +82,8 @@ public record LogFolder(Path folder) {
         return (first == null ? segments : segments.tailMap(first, true)).values();
     }
 
-    private NavigableMap<Long, Path> segments() throws IOException {
+    /// All segments, by their first index.
+    NavigableMap<Long, Path> segments() throws IOException {
         var segments = new TreeMap<Long, Path>();
         try (var files = Files.newDirectoryStream(folder, "log_*")) {
             for (var file : files) {
@@ -90,6 +93,22 @@ public record LogFolder(Path folder) {
             }
         }
         return segments;
+    }
+
+    /// Checks the file in which Ratis keeps term and vote. Without them the node could vote twice in a term (S12).
+    ///
+    /// @throws DataFolderException if it is damaged, or is missing beside a log
+    /// @throws IOException if the disk refuses
+    public void checkVote() throws IOException {
+        var file = folder.resolve("raft-meta");
+        if (!Files.exists(file)) {
+            if (firstIndex().isPresent()) throw new DataFolderException(file + " is missing");
+            return;
+        }
+        var text = Files.readString(file, StandardCharsets.ISO_8859_1);
+        if (!TERM.matcher(text).find() || !text.contains("votedFor=")) {
+            throw new DataFolderException(file + " is damaged");
+        }
     }
 
     /// Deletes the whole folder of the group, log, term and vote, durably (F6). Nobody uses it.

@@ -62,6 +62,31 @@ public final class LogTail {
         return cut;
     }
 
+    /// Reads the whole log as a start would, and changes nothing.
+    ///
+    /// @param log may be empty
+    /// @param snapshotIndex last entry in the database; -1 if it has none or cannot be used
+    /// @param recordBytesMax as for [#cutTorn]
+    /// @throws DataFolderException if an entry is damaged or missing, other than a torn last one
+    /// @throws IOException if the disk refuses
+    public static void check(LogFolder log, long snapshotIndex, int recordBytesMax) throws IOException {
+        if (!Files.exists(log.folder())) return;
+        var open = log.openSegments();
+        var isCovered = lastIndex(log, recordBytesMax).orElse(-1) < snapshotIndex; // then a start deletes it
+        var next = -1L;
+        for (var segment : (isCovered ? open : log.segments()).entrySet()) {
+            long first = segment.getKey();
+            long count;
+            try (var file = FileChannel.open(segment.getValue(), READ)) {
+                count = new LogTail(segment.getValue(), file, recordBytesMax).checked(open.containsKey(first));
+            }
+            if (count == 0) continue;
+            var isGap = next < 0 ? snapshotIndex >= 0 && first > snapshotIndex + 1 : first != next;
+            if (isGap) throw new DataFolderException("the log lacks the entries before " + segment.getValue());
+            next = first + count;
+        }
+    }
+
     /// The last index of the log, without opening it. The log is sound, see [#cutTorn].
     ///
     /// @param log may be empty
@@ -72,7 +97,9 @@ public final class LogTail {
         var last = log.lastClosedIndex();
         for (var open : log.openSegments().entrySet()) {
             try (var file = FileChannel.open(open.getValue(), READ)) {
-                var records = new LogTail(open.getValue(), file, recordBytesMax).records();
+                var records = new LogTail(open.getValue(), file, recordBytesMax)
+                        .records(file.size())
+                        .count();
                 if (records > 0) last = OptionalLong.of(Math.max(last.orElse(-1), open.getKey() + records - 1));
             }
         }
@@ -126,16 +153,25 @@ public final class LogTail {
         return length;
     }
 
-    private long records() throws IOException {
+    /// @return the number of sound records
+    private long checked(boolean isOpen) throws IOException {
+        var whole = records(soundBytes());
+        if (!isOpen && !zerosFrom(whole.end())) throw damaged(whole.end()); // only an open segment can be torn
+        return whole.count();
+    }
+
+    private record Records(long count, long end) {}
+
+    private Records records(long limit) throws IOException {
         var count = 0L;
         long at = HEADER.length;
-        while (at < length) {
+        while (at < limit) {
             var next = recordEnd(at);
-            if (next == at || next > length) break; // zeros, or cut within the last record
+            if (next == at || next > limit) break; // zeros, or cut within the last record
             count++;
             at = next;
         }
-        return count;
+        return new Records(count, at);
     }
 
     private void read(Entries entries) throws IOException {
@@ -208,10 +244,6 @@ public final class LogTail {
     }
 
     private DataFolderException damaged(long at) {
-        return new DataFolderException(
-                ("log file %s is damaged at byte %d, and entries that were acknowledged may be affected:"
-                                + " keep a copy of the data directory, then start with an empty one and load your latest"
-                                + " backup")
-                        .formatted(segment, at));
+        return new DataFolderException("log file %s is damaged at byte %d".formatted(segment, at));
     }
 }

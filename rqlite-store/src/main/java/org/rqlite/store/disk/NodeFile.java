@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
+import org.rqlite.store.StoreException;
 
 /// Who the node of a data folder is: `DATA/node.json` (S1).
 ///
@@ -72,6 +73,7 @@ public record NodeFile(String nodeId, UUID incarnation, long starts, Optional<UU
     /// @param dataFolder may be empty
     /// @return empty if there is no file, hence never was a node
     /// @throws DataFolderException if the file is damaged
+    /// @throws StoreException if a later version wrote it
     /// @throws IOException if the disk refuses
     public static Optional<NodeFile> read(Path dataFolder) throws IOException {
         var file = dataFolder.resolve(NAME);
@@ -79,11 +81,7 @@ public record NodeFile(String nodeId, UUID incarnation, long starts, Optional<UU
         try {
             return Optional.of(parse(new String(Files.readAllBytes(file), StandardCharsets.UTF_8)));
         } catch (ParseException | IllegalArgumentException e) {
-            throw new DataFolderException(
-                    ("%s is damaged (%s): restore that file from a copy, or start with an empty data"
-                                    + " directory and load a backup")
-                            .formatted(file, e.getMessage()),
-                    e);
+            throw new DataFolderException("%s is damaged (%s)".formatted(file, e.getMessage()), e);
         }
     }
 
@@ -127,13 +125,14 @@ public record NodeFile(String nodeId, UUID incarnation, long starts, Optional<UU
 
     private static NodeFile parse(String json) throws ParseException {
         var members = FlatJson.read(json);
+        // the format comes first: a later one may well have other members
+        if (members.containsKey("format") && number(members, "format") != FORMAT) {
+            throw new StoreException(("%s has format %s, but this version knows only format %d: run the version that"
+                            + " wrote the data directory")
+                    .formatted(NAME, members.get("format"), FORMAT));
+        }
         for (var name : REQUIRED) {
             if (!members.containsKey(name)) throw new IllegalArgumentException("\"" + name + "\" is missing");
-        }
-        // the format comes first: a later one may well have other members
-        if (!Long.valueOf(FORMAT).equals(members.get("format"))) {
-            throw new IllegalArgumentException(
-                    "format " + members.get("format") + " is not known to this version, which knows format " + FORMAT);
         }
         for (var name : members.keySet()) {
             if (!REQUIRED.contains(name) && !name.equals(CLUSTER_ID)) {

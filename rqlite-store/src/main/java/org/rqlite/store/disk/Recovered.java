@@ -19,7 +19,7 @@ public sealed interface Recovered {
     /// No usable database, and the log no longer holds everything: never start the division on it (S11).
     /// Nothing was deleted.
     ///
-    /// @param message fault and cure; lower case, no full stop
+    /// @param message the fault; lower case, no full stop
     /// @param last what the database held at the last snapshot; empty if the markers are lost too
     /// @param source whom to ask for another one first; empty if there is nobody in particular
     record Lost(String message, Optional<At> last, Optional<String> source) implements Recovered {}

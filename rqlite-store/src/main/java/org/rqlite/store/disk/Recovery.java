@@ -69,23 +69,27 @@ final class Recovery {
     private State checked(Marker clean) throws IOException {
         faults.reached(Step.RECOVERY_MARKERS_DONE);
         var file = folder.databaseFile();
-        if (!Files.exists(file)) return new State.Unusable("db.sqlite is missing");
-        if (Files.size(file) != clean.mainBytes()) {
-            return new State.Unusable("db.sqlite has %d bytes, not the %d of marker CLEAN"
-                    .formatted(Files.size(file), clean.mainBytes()));
-        }
-        if (clean.mainBytes() > 0 && !MainFile.isDatabase(file)) {
-            return new State.Unusable("db.sqlite has no SQLite header");
-        }
-        if (markers.isMainFileDoubtful(file)) {
-            if (!contains(file, clean.mainSum())) {
-                return new State.Unusable(
-                        "db.sqlite fails its checksum: another program has written into it, or the disk is at fault");
-            }
-            markers.write(Kind.CLEAN, clean);
-        }
+        var isDoubtful = Files.exists(file) && markers.isMainFileDoubtful(file);
+        var fault = fault(clean, file, isDoubtful);
+        if (fault.isPresent()) return new State.Unusable(fault.get());
+        if (isDoubtful) markers.write(Kind.CLEAN, clean);
         deleteWal();
         return new State.Usable(clean);
+    }
+
+    /// Why a main file is not what its marker says.
+    ///
+    /// @param readsAll whether the checksum is compared, at half a second a gigabyte
+    static Optional<String> fault(Marker clean, Path file, boolean readsAll) throws IOException {
+        if (!Files.exists(file)) return Optional.of("db.sqlite is missing");
+        if (Files.size(file) != clean.mainBytes()) {
+            return Optional.of("db.sqlite has %d bytes, not the %d of marker CLEAN"
+                    .formatted(Files.size(file), clean.mainBytes()));
+        }
+        if (clean.mainBytes() > 0 && !MainFile.isDatabase(file)) return Optional.of("db.sqlite has no SQLite header");
+        if (!readsAll || contains(file, clean.mainSum())) return Optional.empty();
+        return Optional.of(
+                "db.sqlite fails its checksum: another program has written into it, or the disk is at fault");
     }
 
     private State finishSnapshot(Marker intent) throws IOException {

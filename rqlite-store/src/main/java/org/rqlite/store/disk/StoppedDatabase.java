@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.rqlite.store.disk.Marker.Kind;
 import org.rqlite.store.disk.MarkerFiles.Found;
 
@@ -13,6 +14,7 @@ import org.rqlite.store.disk.MarkerFiles.Found;
 /// @param folder `DATA/db`
 public record StoppedDatabase(Path folder) {
     private static final List<String> WAL_FILES = List.of("db.sqlite-wal", "db.sqlite-shm");
+    private static final long READ_BYTES_MAX = 4L << 30; // a few seconds
 
     /// The last entry that the next start will find in the snapshot, counted from 0; -1 if there is none.
     public long snapshotIndex() throws IOException {
@@ -22,6 +24,36 @@ public record StoppedDatabase(Path folder) {
                 index = Math.max(index, marker.at().index());
         }
         return index;
+    }
+
+    /// Whether the node has never taken a snapshot, or has lost all of it.
+    public boolean isEmpty() throws IOException {
+        return snapshotIndex() < 0 && MainFile.pages(folder.resolve("db.sqlite")) <= 1;
+    }
+
+    /// Why the next start cannot get a database from this directory alone (S11). Changes nothing.
+    ///
+    /// @return empty if the database is usable, or if the log rebuilds it
+    public Optional<String> loss(LogFolder log) throws IOException {
+        if (new DifferingDatabase(folder).source().isPresent())
+            return Optional.of("the database in " + folder + " differs from those of the majority");
+        if (log.holdsEverything(MainFile.pages(folder.resolve("db.sqlite")))) return Optional.empty();
+        return fault().map(why -> lost(folder, why));
+    }
+
+    static String lost(Path folder, String why) {
+        return "no usable database in %s (%s), and the log no longer holds all writes".formatted(folder, why);
+    }
+
+    private Optional<String> fault() throws IOException {
+        var markers = new MarkerFiles(folder);
+        for (var kind : Kind.values()) {
+            if (markers.read(kind) instanceof Found.Damaged) return Optional.of("marker " + kind + " is damaged");
+        }
+        if (!(markers.read(Kind.CLEAN) instanceof Found.Present(Marker clean)))
+            return snapshotIndex() < 0 ? Optional.of("there is no marker CLEAN") : Optional.empty();
+        if (snapshotIndex() > clean.at().index()) return Optional.empty(); // a start finishes what was interrupted
+        return Recovery.fault(clean, folder.resolve("db.sqlite"), clean.mainBytes() <= READ_BYTES_MAX);
     }
 
     /// Copies the files that a start would use into a new directory.

@@ -48,10 +48,7 @@ public final class FoundingFile {
         try {
             return parse(Files.readAllBytes(file));
         } catch (IllegalArgumentException e) {
-            throw new DataFolderException(
-                    "%s is damaged (%s): restore that file from a copy, or give the node an empty data directory"
-                            .formatted(file, e.getMessage()),
-                    e);
+            throw new DataFolderException("%s is damaged (%s)".formatted(file, e.getMessage()), e);
         }
     }
 

@@ -44,18 +44,6 @@ public record FoundingRecord(List<Entry> entries) {
         return entries.stream().filter(entry -> entry.id().equals(id)).findFirst();
     }
 
-    /// The record after an operator gave a founding up that he knows to be lost: `rqlited doctor -forget-founding`
-    /// (F5).
-    ///
-    /// @param id which
-    /// @return with that entry dropped; the next start deletes its group (F6)
-    /// @throws IllegalArgumentException if this node has not activated it
-    public FoundingRecord forgotten(FoundingId id) {
-        var entry = entry(id).filter(found -> found.state() == EntryState.ACTIVATED);
-        if (entry.isEmpty()) throw new IllegalArgumentException("founding " + id + " is not active on this node");
-        return with(entry.get().plan(), EntryState.DROPPED);
-    }
-
     boolean isFull() {
         return entries.size() == ENTRIES_MAX;
     }

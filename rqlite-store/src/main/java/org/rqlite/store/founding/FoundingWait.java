@@ -33,11 +33,9 @@ public record FoundingWait(
         };
         var line = "this node %s %s".formatted(asked, plan.id());
         if (needsPerson) {
-            var cure = state == EntryState.ACTIVATED
-                    ? "if it holds no data that you need, run rqlited doctor -forget-founding " + plan.id()
-                    : "this node holds no data, so empty its data directory";
-            return "%s, but these members came back with a different data directory: %s: %s"
-                    .formatted(line, String.join(", ", unknown), cure);
+            return ("%s, but these members came back with a different data directory: %s: this node holds no data, so"
+                            + " empty its data directory")
+                    .formatted(line, String.join(", ", unknown));
         }
         return names.isEmpty() ? line : "%s and waits for %s".formatted(line, String.join(", ", names));
     }

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.UUID;
+import org.rqlite.store.StoreException;
 import org.rqlite.store.disk.DataFolderException;
 import org.rqlite.store.disk.FolderLock;
 import org.rqlite.store.disk.NodeFile;
@@ -12,11 +13,10 @@ import org.rqlite.store.disk.NodeFile;
 /// A data folder as seen from outside, by whoever looks for what is wrong; changes nothing in it.
 ///
 /// @param holder id of the process that uses it, this one excluded; empty if none does
-/// @param node whose folder it is; empty if it is new
-/// @param damage why `node.json` cannot be read, and the cure; empty if it can
-public record FolderState(Optional<String> holder, Optional<Node> node, Optional<String> damage) {
+/// @param node whose folder it is; empty if it is new, or if `node.json` cannot be read
+public record FolderState(Optional<String> holder, Optional<Node> node) {
     /// Nothing known.
-    public static final FolderState UNKNOWN = new FolderState(Optional.empty(), Optional.empty(), Optional.empty());
+    public static final FolderState UNKNOWN = new FolderState(Optional.empty(), Optional.empty());
 
     /// A node as its folder says.
     ///
@@ -35,9 +35,9 @@ public record FolderState(Optional<String> holder, Optional<Node> node, Optional
         try {
             var node = NodeFile.read(dataFolder)
                     .map(file -> new Node(file.nodeId(), file.incarnation(), file.clusterId()));
-            return new FolderState(holder, node, Optional.empty());
-        } catch (DataFolderException e) {
-            return new FolderState(holder, Optional.empty(), Optional.of(String.valueOf(e.getMessage())));
+            return new FolderState(holder, node);
+        } catch (DataFolderException | StoreException _) { // a Checkup says why
+            return new FolderState(holder, Optional.empty());
         }
     }
 }

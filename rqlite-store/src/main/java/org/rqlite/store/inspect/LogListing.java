@@ -25,8 +25,7 @@ import org.rqlite.store.LogPosition;
 import org.rqlite.store.StoreException;
 import org.rqlite.store.apply.CommittedEntry;
 import org.rqlite.store.apply.StatementText;
-import org.rqlite.store.disk.DataFolderException;
-import org.rqlite.store.disk.NodeFile;
+import org.rqlite.store.damage.KnownCluster;
 import org.rqlite.store.disk.StoppedDatabase;
 import org.rqlite.store.raft.LogReplay;
 
@@ -53,15 +52,10 @@ public final class LogListing {
     /// @throws StoreException if the directory holds no node of a cluster
     /// @throws IOException if it cannot be read
     public static LogListing of(Path dataFolder) throws IOException {
-        try {
-            var cluster = NodeFile.read(dataFolder)
-                    .flatMap(NodeFile::clusterId)
-                    .orElseThrow(() -> new StoreException(dataFolder + " holds no data of any cluster"));
-            var snapshot = new StoppedDatabase(dataFolder.resolve("db")).snapshotIndex();
-            return new LogListing(dataFolder.resolve("raft"), cluster, snapshot + 1);
-        } catch (DataFolderException e) {
-            throw new StoreException(String.valueOf(e.getMessage()), e);
-        }
+        var cluster = KnownCluster.id(dataFolder)
+                .orElseThrow(() -> new StoreException(dataFolder + " holds no data of any cluster"));
+        var snapshot = new StoppedDatabase(dataFolder.resolve("db")).snapshotIndex();
+        return new LogListing(dataFolder.resolve("raft"), cluster, snapshot + 1);
     }
 
     /// The cluster that the node belongs to.

@@ -7,8 +7,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
-import org.rqlite.engine.log.EntryCodec;
-import org.rqlite.engine.log.ReplicatedRecord.Member;
 import org.rqlite.security.PeerSecurity;
 import org.rqlite.store.peer.Greeting;
 import org.rqlite.store.peer.PeerClient;
@@ -31,19 +29,12 @@ public record NodeDescription(String nodeId, UUID incarnation, Optional<UUID> cl
     /// @throws ProtocolException if what is there is no node, or the handshake of TLS fails; it says why
     /// @throws IOException if nobody answers, or a node of another release
     public static NodeDescription ask(String address, Duration timeout, PeerSecurity security) throws IOException {
-        try (var client =
-                PeerClient.open(NodeDescription::stranger, PeerLimits.DEFAULT, UnaryOperator.identity(), security)) {
+        try (var client = PeerClient.open(Greeting::stranger, PeerLimits.DEFAULT, UnaryOperator.identity(), security)) {
             var from = client.ask(address, new Question.Meta(), timeout).from();
             var member = from.member();
             return new NodeDescription(member.id(), member.incarnation(), from.cluster(), member.apiUrl());
         } catch (PeerException e) {
             throw e.kind() == PeerException.Kind.NOT_A_NODE ? new ProtocolException(e.getMessage()) : e;
         }
-    }
-
-    /// In no cluster, so that nobody takes its address down (S3).
-    private static Greeting stranger() {
-        var nobody = new Member("doctor", new UUID(0, 0), "", "", false, "", "");
-        return new Greeting(Greeting.PROTOCOL, Optional.empty(), nobody, 0, false, EntryCodec.VERSION, 0);
     }
 }

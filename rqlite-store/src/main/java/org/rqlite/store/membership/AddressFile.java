@@ -14,19 +14,20 @@ import org.rqlite.store.disk.ForcedFile;
 ///
 /// New addresses get into the log only once there is a leader. If the nodes end right after it was elected, each begins
 /// by greeting these (S3). They are no more than that: who answers there says itself who it is.
-final class AddressFile {
+public final class AddressFile {
     private static final System.Logger LOG = System.getLogger(AddressFile.class.getName());
 
     private final Path file;
     private List<String> written; // guarded by this
 
-    AddressFile(Path dataFolder) {
+    /// Reads the file.
+    public AddressFile(Path dataFolder) {
         this.file = dataFolder.resolve("addresses");
         this.written = read(file);
     }
 
     /// What the file says.
-    synchronized List<String> addresses() {
+    public synchronized List<String> addresses() {
         return written;
     }
 

@@ -31,7 +31,7 @@ final class Admission {
     private final Callers callers;
     private final Announcing announcing;
     private final Changes changes;
-    private final LostVoters lost;
+    private final MissingVoters lost;
     private final JoinCounters counters;
     private final ReentrantLock turn = new ReentrantLock();
     private final Set<String> underWay = ConcurrentHashMap.newKeySet(); // ids; at most one, by the turn
@@ -43,7 +43,7 @@ final class Admission {
             Callers callers,
             Announcing announcing,
             Changes changes,
-            LostVoters lost,
+            MissingVoters lost,
             JoinCounters counters) {
         this.self = self;
         this.raft = raft;
@@ -68,7 +68,7 @@ final class Admission {
     }
 
     private Answer decide(Greeting from, boolean voter) {
-        var never = lost.line();
+        var never = lost.lostForGood();
         if (!never.isEmpty()) return new Answer.Refused(never);
         var record = raft.applied().record();
         if (!raft.isReadyLeader() || record.isEmpty()) return notLeader();

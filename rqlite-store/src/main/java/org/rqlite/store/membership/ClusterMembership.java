@@ -5,8 +5,10 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -20,6 +22,7 @@ import org.rqlite.api.LeaderNotFoundException;
 import org.rqlite.api.NotLeaderException;
 import org.rqlite.api.metrics.Metrics;
 import org.rqlite.engine.log.ReplicatedRecord;
+import org.rqlite.store.LogEnd;
 import org.rqlite.store.founding.FoundingMessage;
 import org.rqlite.store.founding.Identity;
 import org.rqlite.store.peer.Answer;
@@ -48,7 +51,7 @@ public final class ClusterMembership implements Formation, AutoCloseable {
     private final RecordKeeper membership;
     private final LeaderWatch watch;
     private final MemberWatch members;
-    private final LostVoters lost;
+    private final MissingVoters lost;
     private final AddressFile addresses;
     private final Greeter greeter;
 
@@ -67,7 +70,7 @@ public final class ClusterMembership implements Formation, AutoCloseable {
         this.announcing = new Announcing(self, founding, listed, callers, parts.client());
         this.joining = new Joining(
                 self, founding, book, listed, parts.client(), introductions, () -> knowsLeader() && isMember());
-        this.lost = new LostVoters(self, raft, parts.record());
+        this.lost = new MissingVoters(self, raft, book, parts.record());
         this.admission =
                 new Admission(self, raft, book, callers, announcing, changes, lost, new JoinCounters(parts.metrics()));
         this.removals = new RemovalAndStepDown(self, raft, book, parts.client(), changes);
@@ -80,6 +83,7 @@ public final class ClusterMembership implements Formation, AutoCloseable {
                         book,
                         parts.client(),
                         this::knowsLeader,
+                        lost::note,
                         this::addressesChanged,
                         split(random),
                         parts.halt())
@@ -252,8 +256,20 @@ public final class ClusterMembership implements Formation, AutoCloseable {
     ///
     /// @return for `/readyz`; empty if there is nothing to say
     public String waitingFor() {
-        var why = lost.line();
-        return why.isEmpty() ? announcing.waitingFor() : why;
+        return lost.hasMembers() ? lost.line() : announcing.waitingFor();
+    }
+
+    /// Where this node's log ends; empty if it belongs to no cluster.
+    public Optional<LogEnd> logEnd() {
+        var last = raft.view().last();
+        return self.cluster().map(cluster -> new LogEnd(cluster, last.term(), last.index()));
+    }
+
+    /// Whether this node and some others can elect a leader.
+    ///
+    /// @param others their incarnations, by id
+    public boolean isMajorityWith(Map<String, UUID> others) {
+        return lost.isMajorityWith(others);
     }
 
     /// As [org.rqlite.api.Cluster#remove].
@@ -289,6 +305,7 @@ public final class ClusterMembership implements Formation, AutoCloseable {
             case Question.Remove remove -> Optional.of(removals.answer(from, remove));
             case Question.StepDown stepDown -> Optional.of(removals.answer(stepDown));
             case Question.Meta _,
+                    Question.Log _,
                     Question.Term _,
                     Question.ReadIndex _,
                     Question.Room _,

@@ -9,9 +9,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.rqlite.api.Halt;
 import org.rqlite.store.peer.Answer;
+import org.rqlite.store.peer.Greeting;
 import org.rqlite.store.peer.Heard;
 import org.rqlite.store.peer.PeerClient;
 import org.rqlite.store.peer.PeerException;
@@ -30,6 +32,7 @@ final class Greeter implements AutoCloseable {
     private final AddressBook book;
     private final PeerClient client;
     private final BooleanSupplier knowsLeader;
+    private final Consumer<Greeting> answered;
     private final Runnable addressesChanged;
     private final RandomGenerator random; // by the thread alone
     private final Halt halt;
@@ -38,6 +41,7 @@ final class Greeter implements AutoCloseable {
     private final Thread thread;
     private volatile boolean closed;
 
+    /// @param answered told of each node that answers
     /// @param addressesChanged told when a node was heard to be elsewhere
     /// @param halt ends the process on a defect (A14)
     Greeter(
@@ -45,6 +49,7 @@ final class Greeter implements AutoCloseable {
             AddressBook book,
             PeerClient client,
             BooleanSupplier knowsLeader,
+            Consumer<Greeting> answered,
             Runnable addressesChanged,
             RandomGenerator random,
             Halt halt) {
@@ -52,6 +57,7 @@ final class Greeter implements AutoCloseable {
         this.book = book;
         this.client = client;
         this.knowsLeader = knowsLeader;
+        this.answered = answered;
         this.addressesChanged = addressesChanged;
         this.random = random;
         this.halt = halt;
@@ -121,6 +127,7 @@ final class Greeter implements AutoCloseable {
     }
 
     private void note(String address, Heard heard) {
+        answered.accept(heard.from());
         var changed = book.note(heard.from());
         if (!heard.from().member().raftAddress().equals(address)) misled(address);
         if (heard.answer() instanceof Answer.Known(var known)) {

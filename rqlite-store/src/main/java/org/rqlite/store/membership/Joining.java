@@ -96,7 +96,8 @@ final class Joining {
         if (mine.isPresent() && !mine.get().equals(cluster)) {
             return new JoinOutcome.Refused(
                     ("already member of another cluster: this node belongs to %s, the node at %s to %s;"
-                                    + " to move this node, give it an empty data directory")
+                                    + " to move this node, give it an empty data directory, after a backup if no other"
+                                    + " node has its data")
                             .formatted(mine.get(), leader, cluster));
         }
         if (from.member().id().equals(self.id()) && isSelf(from.member())) return joined(cluster, deadline);

@@ -107,7 +107,8 @@ public final class Self {
         return expect;
     }
 
-    Path dataFolder() {
+    /// The node's data directory.
+    public Path dataFolder() {
         return dataFolder;
     }
 

@@ -7,6 +7,7 @@ import org.rqlite.api.RunningRequests;
 import org.rqlite.api.Verification;
 import org.rqlite.engine.log.ReplicatedRecord.Member;
 import org.rqlite.engine.sqlite.ContentPiece;
+import org.rqlite.store.LogEnd;
 import org.rqlite.store.founding.FoundingMessage;
 
 /// What a node answers to a [Question].
@@ -60,6 +61,13 @@ public sealed interface Answer {
     /// @param freeBytes that the node may still write
     /// @param reserveBytes that it keeps free for upkeep; 0 for none
     record RoomIs(long freeBytes, long reserveBytes) implements Answer {}
+
+    /// The node's log.
+    ///
+    /// @param end empty if the node belongs to no cluster
+    /// @param origin the log of an earlier cluster from which this node created its present one
+    /// @param leads whether the node is the leader
+    record LogIs(Optional<LogEnd> end, Optional<LogEnd> origin, boolean leads) implements Answer {}
 
     /// A piece of the node's database.
     ///

@@ -3,6 +3,7 @@ package org.rqlite.store.peer;
 
 import java.util.Optional;
 import java.util.UUID;
+import org.rqlite.engine.log.EntryCodec;
 import org.rqlite.engine.log.ReplicatedRecord.Member;
 
 /// Who speaks. Goes with each call, and the other side's comes back (S1, S2, S5).
@@ -31,5 +32,12 @@ public record Greeting(
         if (starts < 0) throw new IllegalArgumentException("starts must not be negative: " + starts);
         if (featureLevel < 0) throw new IllegalArgumentException("feature level must not be negative: " + featureLevel);
         if (expect < 0) throw new IllegalArgumentException("expect must not be negative: " + expect);
+    }
+
+    /// The greeting of a caller that only looks. It is in no cluster, so every node answers it and none takes its
+    /// address down (S3).
+    public static Greeting stranger() {
+        var nobody = new Member("doctor", new UUID(0, 0), "", "", false, "", "");
+        return new Greeting(PROTOCOL, Optional.empty(), nobody, 0, false, EntryCodec.VERSION, 0);
     }
 }

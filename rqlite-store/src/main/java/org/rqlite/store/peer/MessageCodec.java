@@ -12,6 +12,7 @@ import org.rqlite.engine.log.ByteWriter;
 import org.rqlite.engine.log.EntryFormatException;
 import org.rqlite.engine.log.RecordCodec;
 import org.rqlite.engine.log.ReplicatedRecord.Member;
+import org.rqlite.store.LogEnd;
 
 /// The bytes of questions and answers: one byte with the kind, then what the kind says. Which version they are of
 /// the [Greeting] before them tells.
@@ -37,6 +38,7 @@ final class MessageCodec {
     private static final int DIFFERS = 14;
     private static final int RUNNING = 15;
     private static final int CANCEL = 16;
+    private static final int LOG = 20;
 
     // answers
     private static final int META_IS = 1;
@@ -52,6 +54,7 @@ final class MessageCodec {
     private static final int VERIFIED = 11;
     private static final int RUNNING_ARE = 12;
     private static final int CANCELLED = 13;
+    private static final int LOG_IS = 20;
 
     private MessageCodec() {}
 
@@ -63,6 +66,7 @@ final class MessageCodec {
             case Question.Hello(var known) -> message(HELLO, out -> putAnnouncements(out, known));
             case Question.Term(var cluster) -> message(TERM, out -> out.putUuid(cluster));
             case Question.ReadIndex(var cluster) -> message(READ_INDEX, out -> out.putUuid(cluster));
+            case Question.Log _ -> message(LOG, _ -> {});
             case Question.Room _ -> message(ROOM, _ -> {});
             case Question.Verify(var anew) -> message(VERIFY, out -> out.putFlag(anew));
             case Question.Piece(var index) -> message(PIECE, out -> out.putSigned(index));
@@ -105,6 +109,7 @@ final class MessageCodec {
             case CONSENT -> new Question.Consent(in.getSigned(), in.getFlag());
             case RUNNING -> new Question.Running();
             case CANCEL -> new Question.Cancel(in.getText());
+            case LOG -> new Question.Log();
             case ROOM -> new Question.Room();
             case VERIFY -> new Question.Verify(in.getFlag());
             case PIECE -> new Question.Piece(in.getSigned());
@@ -135,6 +140,12 @@ final class MessageCodec {
                     out.putSigned(term);
                 });
             case Answer.ReadIndexIs(var index) -> message(READ_INDEX_IS, out -> out.putSigned(index));
+            case Answer.LogIs(var end, var origin, var leads) ->
+                message(LOG_IS, out -> {
+                    putLogEnd(out, end);
+                    putLogEnd(out, origin);
+                    out.putFlag(leads);
+                });
             case Answer.RoomIs(var free, var reserve) ->
                 message(ROOM_IS, out -> {
                     out.putSigned(free);
@@ -168,6 +179,7 @@ final class MessageCodec {
             case KNOWN -> new Answer.Known(getAnnouncements(in));
             case TERM_IS -> new Answer.TermIs(in.getFlag(), in.getSigned());
             case READ_INDEX_IS -> new Answer.ReadIndexIs(in.getSigned());
+            case LOG_IS -> new Answer.LogIs(getLogEnd(in), getLogEnd(in), in.getFlag());
             case ROOM_IS -> new Answer.RoomIs(in.getSigned(), in.getSigned());
             case PIECE_IS -> new Answer.PieceIs(VerificationCodec.getPiece(in));
             case VERIFIED -> new Answer.Verified(VerificationCodec.getReport(in));
@@ -195,6 +207,18 @@ final class MessageCodec {
 
     private static Optional<Member> getLeader(ByteReader in) {
         return in.getFlag() ? Optional.of(RecordCodec.getMember(in)) : Optional.empty();
+    }
+
+    private static void putLogEnd(ByteWriter out, Optional<LogEnd> end) {
+        out.putFlag(end.isPresent());
+        if (end.isEmpty()) return;
+        out.putUuid(end.get().cluster());
+        out.putSigned(end.get().term());
+        out.putSigned(end.get().index());
+    }
+
+    private static Optional<LogEnd> getLogEnd(ByteReader in) {
+        return in.getFlag() ? Optional.of(new LogEnd(in.getUuid(), in.getSigned(), in.getSigned())) : Optional.empty();
     }
 
     private static void putAnnouncements(ByteWriter out, List<Announcement> known) {

@@ -51,6 +51,9 @@ public sealed interface Question {
     /// How much room has your disk? Answered by [Answer.RoomIs].
     record Room() implements Question {}
 
+    /// Where does your log end? Asked for `peers.json`; answered by [Answer.LogIs]. Known from feature level 4.
+    record Log() implements Question {}
+
     /// What concerns the comparison of databases.
     sealed interface OfVerification extends Question {}
 

@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftConfiguration;
@@ -49,6 +50,15 @@ public record Members(
     /// @return true if no change is under way that may come to nothing
     public boolean isSettled(String id) {
         return contains(id) && (!changing() || previousVoters.contains(id) || previousLearners.contains(id));
+    }
+
+    /// Whether some nodes can elect a leader.
+    ///
+    /// @param isPresent by id
+    /// @return true if they are a majority of the voters, and of the previous voters if there are any
+    public boolean isMajority(Predicate<String> isPresent) {
+        Predicate<List<String>> ofThese = ids -> ids.stream().filter(isPresent).count() > ids.size() / 2;
+        return ofThese.test(voters) && (!changing() || ofThese.test(previousVoters));
     }
 
     /// Whether the node is the only one that votes, so that it need not ask anybody.

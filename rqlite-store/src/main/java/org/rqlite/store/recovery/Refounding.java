@@ -49,6 +49,12 @@ public record Refounding(Path dataFolder, Optional<String> nodeId, boolean forei
         /// @return a database file that is whole without any journal beside it; only read
         /// @throws IOException if there is none, or the disk refuses
         Path file(Path scratch) throws IOException;
+
+        /// Called last, before the new node takes the place of the old one.
+        ///
+        /// @param fresh the data directory of the new node
+        /// @throws IOException if the disk refuses
+        default void complete(Path fresh) throws IOException {}
     }
 
     /// What is in the folder now.
@@ -75,6 +81,7 @@ public record Refounding(Path dataFolder, Optional<String> nodeId, boolean forei
                 try {
                     var fresh = exchange.begin();
                     found(fresh, id, origin.file(exchange.scratch()), halt);
+                    origin.complete(fresh);
                     return new Done(id, exchange.complete());
                 } finally {
                     exchange.abandon();

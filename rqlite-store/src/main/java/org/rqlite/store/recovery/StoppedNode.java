@@ -26,6 +26,7 @@ import org.rqlite.store.apply.RequestGroup;
 import org.rqlite.store.apply.SqliteDatabase;
 import org.rqlite.store.apply.StatementText;
 import org.rqlite.store.backup.WholeCopy;
+import org.rqlite.store.damage.FolderChecks;
 import org.rqlite.store.disk.DatabaseFolder;
 import org.rqlite.store.disk.FaultPoints;
 import org.rqlite.store.disk.LogFolder;
@@ -79,6 +80,8 @@ public final class StoppedNode implements Refounding.Origin {
     public void prepare() throws IOException {
         var listing = LogListing.of(dataFolder);
         plan = ReplayPlan.of(listing, options.skips());
+        var damage = new FolderChecks(dataFolder).damage();
+        if (damage.isPresent()) options.progress().accept(damage.get() + "; only what is still readable is recovered");
         if (options.skips().isEmpty()) return;
         var log = new LogFolder(RaftConfig.logFolder(dataFolder.resolve("raft"), listing.cluster()));
         new StoppedDatabase(dataFolder.resolve("db")).discardWal(log);

@@ -4,28 +4,22 @@ package org.rqlite.store.wiring;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
-import org.rqlite.engine.log.EntryFormatException;
+import java.util.stream.Stream;
 import org.rqlite.store.StoreConfig;
 import org.rqlite.store.StoreException;
-import org.rqlite.store.apply.Applied;
-import org.rqlite.store.apply.AppliedState;
+import org.rqlite.store.damage.Damage;
+import org.rqlite.store.damage.DamagedFolderException;
+import org.rqlite.store.damage.KnownCluster;
 import org.rqlite.store.disk.DatabaseFolder;
 import org.rqlite.store.disk.LogFolder;
 import org.rqlite.store.disk.Recovered;
-import org.rqlite.store.founding.FoundingFile;
-import org.rqlite.store.founding.FoundingId;
-import org.rqlite.store.membership.AddressBook;
 import org.rqlite.store.membership.Self;
 import org.rqlite.store.peer.PeerClient;
 import org.rqlite.store.peer.PeerLimits;
-import org.rqlite.store.raft.LoggedRecord;
 import org.rqlite.store.snapshot.SnapshotPull;
 
 /// Gets the database of another member in place of one that is lost, before the consensus layer starts: on such a
@@ -52,11 +46,19 @@ final class LostDatabase {
     /// @param lost what the start found
     /// @param config names others
     /// @param around knows how to dial an address, and is told of the wait
-    /// @throws StoreException if there is nobody to ask, or nobody gave it
+    /// @throws DamagedFolderException if there is nobody to ask, or nothing says which entries it must hold
+    /// @throws StoreException if nobody gave it
     void replace(Recovered.Lost lost, StoreConfig config, Store.Surroundings around) throws IOException {
-        var addresses = addresses(lost, config);
+        var damage = new Damage(lost.message(), KnownCluster.of(config));
+        var addresses = Stream.of(
+                        lost.source().stream(), damage.cluster().others().stream(), config.forming().named().stream())
+                .flatMap(some -> some)
+                .filter(address ->
+                        !address.isEmpty() && !address.equals(self.member().raftAddress()))
+                .distinct()
+                .toList();
         var first = firstIndex(lost);
-        if (addresses.isEmpty() || first.isEmpty()) throw new StoreException(lost.message());
+        if (addresses.isEmpty() || first.isEmpty()) throw new DamagedFolderException(damage);
         LOG.log(
                 Level.WARNING,
                 () -> "the database of this node is lost and will be fetched from another member addresses="
@@ -76,8 +78,8 @@ final class LostDatabase {
                 if (Thread.interrupted()) throw new StoreException("stopped while fetching a lost database");
             } while (System.nanoTime() - end < 0);
         }
-        throw new StoreException("%s; no other member sent its database within %d s: %s"
-                .formatted(lost.message(), PATIENCE.toSeconds(), failures));
+        throw new StoreException("%s; no other member sent its database within %d s (%s): %s"
+                .formatted(lost.message(), PATIENCE.toSeconds(), failures, damage.cure()));
     }
 
     /// @return why not; empty if it is decided
@@ -103,32 +105,5 @@ final class LostDatabase {
         var first = log.firstIndex();
         if (first.isPresent() || lost.last().isEmpty()) return first;
         return OptionalLong.of(lost.last().get().termIndex().index() + 1);
-    }
-
-    /// Members as the last snapshot, the log and the founding name them, then whom the command line names.
-    private List<String> addresses(Recovered.Lost lost, StoreConfig config) throws IOException {
-        var logged = new LoggedRecord(config.dataFolder().resolve("raft"), self::cluster, new AppliedState(last(lost)));
-        var book = new AddressBook(self::cluster, logged::current);
-        book.note(self.greeting()); // where this node was before is no other's address
-        var founding = FoundingFile.read(config.dataFolder());
-        self.cluster()
-                .flatMap(cluster -> founding.entry(new FoundingId(cluster)))
-                .ifPresent(entry -> entry.plan().members().forEach(book::note));
-        var addresses = new ArrayList<>(
-                lost.source().filter(source -> !source.isEmpty()).stream().toList());
-        addresses.addAll(book.addresses());
-        addresses.addAll(config.forming().named());
-        addresses.removeIf(address -> address.equals(self.member().raftAddress()));
-        return addresses.stream().distinct().toList();
-    }
-
-    private static Applied last(Recovered.Lost lost) {
-        if (lost.last().isEmpty()) return Applied.NONE;
-        try {
-            return Applied.of(lost.last().get());
-        } catch (EntryFormatException e) {
-            LOG.log(Level.WARNING, "cannot read the list of members from the marker of the lost database", e);
-            return new Applied(lost.last().get().termIndex(), Optional.empty(), Instant.EPOCH);
-        }
     }
 }

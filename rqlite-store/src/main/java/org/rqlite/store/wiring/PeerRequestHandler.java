@@ -21,6 +21,7 @@ import org.rqlite.api.Served;
 import org.rqlite.engine.log.ReplicatedRecord.Member;
 import org.rqlite.store.disk.DatabaseFolder;
 import org.rqlite.store.disk.HeldSnapshot;
+import org.rqlite.store.disk.OriginFile;
 import org.rqlite.store.membership.AddressBook;
 import org.rqlite.store.membership.ClusterMembership;
 import org.rqlite.store.membership.Self;
@@ -188,6 +189,9 @@ final class PeerRequestHandler implements PeerHandler {
             case Question.Meta _ ->
                 new Answer.Meta(
                         leader(now), raft.commitIndex(), raft.applied().at().index(), raft.term(), version);
+            case Question.Log _ ->
+                new Answer.LogIs(
+                        now.membership().logEnd(), new OriginFile(self.dataFolder()).read(), raft.isReadyLeader());
             case Question.Term(var cluster) -> new Answer.TermIs(isIn(now, cluster), raft.term());
             case Question.ReadIndex _ when now.local().levels().isRestoring() -> new Answer.Refused("store not ready");
             case Question.ReadIndex(var cluster) ->

@@ -5,8 +5,6 @@ import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
-import java.util.UUID;
 import java.util.random.RandomGenerator;
 import org.rqlite.engine.log.ConnectionState;
 import org.rqlite.engine.log.ReplicatedRecord.Member;
@@ -16,20 +14,23 @@ import org.rqlite.store.StoreConfig;
 import org.rqlite.store.StoreException;
 import org.rqlite.store.apply.Applied;
 import org.rqlite.store.apply.SqliteDatabase;
+import org.rqlite.store.damage.Damage;
+import org.rqlite.store.damage.DamagedFolderException;
+import org.rqlite.store.damage.FolderChecks;
+import org.rqlite.store.damage.KnownCluster;
 import org.rqlite.store.disk.DatabaseFolder;
 import org.rqlite.store.disk.FaultPoints;
 import org.rqlite.store.disk.FolderExchange;
 import org.rqlite.store.disk.FolderLock;
 import org.rqlite.store.disk.LogFolder;
 import org.rqlite.store.disk.LogTail;
-import org.rqlite.store.disk.NewcomerMark;
 import org.rqlite.store.disk.NodeFile;
 import org.rqlite.store.disk.Recovered;
+import org.rqlite.store.disk.StoppedDatabase;
 import org.rqlite.store.founding.EntryState;
 import org.rqlite.store.founding.FoundingFile;
 import org.rqlite.store.founding.FoundingId;
 import org.rqlite.store.membership.Self;
-import org.rqlite.store.raft.ConfigurationFile;
 import org.rqlite.store.raft.RaftConfig;
 import org.rqlite.store.raft.RaftSettings;
 
@@ -42,9 +43,9 @@ import org.rqlite.store.raft.RaftSettings;
 /// @param engine open at that state
 record StorageParts(FolderLock lock, Self self, DatabaseFolder folder, Applied recovered, SqliteEngine engine) {
     private static final System.Logger LOG = System.getLogger(StorageParts.class.getName());
-    private static final UUID NO_CLUSTER = new UUID(0, 0); // never founded: there is no such folder
 
     /// @throws org.rqlite.store.disk.DataFolderException if the node must not start on this folder
+    /// @throws DamagedFolderException likewise
     /// @throws StoreException likewise
     static StorageParts open(StoreConfig config, Store.Surroundings around) throws IOException {
         var data = config.dataFolder();
@@ -52,6 +53,9 @@ record StorageParts(FolderLock lock, Self self, DatabaseFolder folder, Applied r
         var lock = FolderLock.take(data);
         try {
             new FolderExchange(data).finish();
+            check(config);
+            // first, because the WAL may be what has filled the disk
+            new StoppedDatabase(data.resolve("db")).discardWal(new FolderChecks(data).log());
             var folder = DatabaseFolder.open(data, FaultPoints.configured());
             SqliteEngine.keepTemporaryFilesIn(DatabaseFolder.temporary(data));
             var node = finishDropping(data, identify(config, around.random()));
@@ -112,11 +116,17 @@ record StorageParts(FolderLock lock, Self self, DatabaseFolder folder, Applied r
         return node.leave(data);
     }
 
+    private static void check(StoreConfig config) throws IOException {
+        var checks = new FolderChecks(config.dataFolder());
+        var damage = checks.damage();
+        if (damage.isPresent()) throw new DamagedFolderException(new Damage(damage.get(), KnownCluster.of(config)));
+        var other = checks.otherCluster();
+        if (other.isPresent()) throw new StoreException(other.get());
+    }
+
     private static Applied recover(StoreConfig config, NodeFile node, DatabaseFolder folder, Store.Surroundings around)
             throws IOException {
-        var raft = config.dataFolder().resolve("raft");
-        var log = new LogFolder(RaftConfig.logFolder(raft, node.clusterId().orElse(NO_CLUSTER)));
-        refuseOtherGroups(raft, node.clusterId());
+        var log = new FolderChecks(config.dataFolder()).log();
         var cut = LogTail.cutTorn(log, RaftSettings.RECORD_BYTES_MAX);
         if (cut > 0)
             LOG.log(Level.WARNING, "cut a half-written entry off the log, it was never acknowledged bytes=" + cut);
@@ -127,50 +137,13 @@ record StorageParts(FolderLock lock, Self self, DatabaseFolder folder, Applied r
         }
         return switch (found) {
             case Recovered.Fresh _ -> {
-                // a group that was just made has none either; but here were some, and they were acknowledged
-                if (log.firstIndex().isEmpty()
-                        && new ConfigurationFile(log.folder()).isOfALogWithEntries()
-                        && !new NewcomerMark(log).isSet()) {
-                    throw new StoreException("there is no database in " + config.dataFolder() + " and no entry in "
-                            + log.folder() + ", but this node had data before: put the db directory back, or"
-                            + " start with an empty data directory and then join as a new member"
-                            + " or load your latest backup");
-                }
+                if (log.firstIndex().isEmpty()) check(config); // the database may have turned out unusable only now
                 yield Applied.NONE;
             }
-            case Recovered.At snapshot -> {
-                if (!Files.exists(log.folder())) {
-                    throw new StoreException("the log is missing: there is no directory " + log.folder()
-                            + ", but the database holds entries up to "
-                            + snapshot.termIndex().index()
-                            + ": put the directory back, or start with an empty data directory and load"
-                            + " your latest backup");
-                }
-                yield Applied.of(snapshot);
-            }
-            case Recovered.Lost lost -> throw new StoreException(lost.message());
+            case Recovered.At snapshot -> Applied.of(snapshot);
+            case Recovered.Lost lost ->
+                throw new DamagedFolderException(new Damage(lost.message(), KnownCluster.of(config)));
         };
-    }
-
-    /// Ratis would start every group that it finds (I6).
-    private static void refuseOtherGroups(Path raft, Optional<UUID> cluster) throws IOException {
-        if (!Files.exists(raft)) return;
-        try (var groups = Files.newDirectoryStream(raft)) {
-            for (var group : groups) {
-                var name = group.getFileName().toString();
-                if (name.length() == 36 && Files.isDirectory(group) && !isOf(cluster, name)) {
-                    var mine = cluster.map(id -> "in " + id).orElse("in none");
-                    throw new StoreException(
-                            ("%s belongs to a different cluster than this node, which is %s: move it out"
-                                            + " of the data directory")
-                                    .formatted(group, mine));
-                }
-            }
-        }
-    }
-
-    private static boolean isOf(Optional<UUID> cluster, String name) {
-        return cluster.map(UUID::toString).filter(name::equals).isPresent();
     }
 
     private static EngineConfig engineConfig(StoreConfig config, DatabaseFolder folder) {

@@ -5,6 +5,9 @@ import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.AccessDeniedException;
 import java.time.InstantSource;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -20,8 +23,11 @@ import org.rqlite.api.metrics.Metrics;
 import org.rqlite.engine.log.ReplicatedRecord;
 import org.rqlite.engine.sqlite.BrokenDatabaseException;
 import org.rqlite.security.PeerSecurity;
+import org.rqlite.store.LogEnd;
 import org.rqlite.store.StoreConfig;
 import org.rqlite.store.StoreException;
+import org.rqlite.store.damage.DamagedFolderException;
+import org.rqlite.store.damage.FolderChecks;
 import org.rqlite.store.disk.DataFolderException;
 import org.rqlite.store.raft.RaftNode;
 import org.rqlite.store.status.StoreGauges;
@@ -99,7 +105,7 @@ public final class Store implements DiagnosticSource, AutoCloseable {
                 parts.close();
                 throw e;
             }
-        } catch (DataFolderException | BrokenDatabaseException e) {
+        } catch (DataFolderException | DamagedFolderException | BrokenDatabaseException e) {
             throw new StoreException(String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
             var why = e instanceof AccessDeniedException ? "no access to " + e.getMessage() : e.getMessage();
@@ -135,6 +141,21 @@ public final class Store implements DiagnosticSource, AutoCloseable {
     /// @return to be used as long as the store is open
     public Restore restore() {
         return new Restore(running.consensus(), running.local(), parts.engine());
+    }
+
+    /// Where this node's log ends.
+    ///
+    /// @return empty if the node belongs to no cluster
+    public Optional<LogEnd> logEnd() {
+        return running.membership().logEnd();
+    }
+
+    /// Whether this node and some others can elect a leader.
+    ///
+    /// @param others the incarnations of their data directories, by node id
+    /// @return true if they are a majority of the voters, and none of that majority has lost its data
+    public boolean isMajorityWith(Map<String, UUID> others) {
+        return running.membership().isMajorityWith(others);
     }
 
     /// What this node holds.
@@ -227,12 +248,8 @@ public final class Store implements DiagnosticSource, AutoCloseable {
         }
     }
 
-    /// Refuses a flag that differs from what the cluster was founded with (S4).
     private static void check(ReplicatedRecord record, StoreConfig config) {
-        var founded = record.foreignKeysAtFounding();
-        if (founded == config.foreignKeys()) return;
-        throw new StoreException(
-                "the cluster was founded with -fk=%s, this node is started with -fk=%s: start it with -fk=%s, or change foreign keys on all nodes by PRAGMA foreign_keys"
-                        .formatted(founded, config.foreignKeys(), founded));
+        var misfit = FolderChecks.foreignKeys(record, config.foreignKeys());
+        if (misfit.isPresent()) throw new StoreException(misfit.get());
     }
 }

@@ -214,7 +214,7 @@ class LogTailTest {
     private void refuses(int at) throws IOException {
         assertThatThrownBy(() -> cut(content))
                 .isInstanceOf(DataFolderException.class)
-                .hasMessageContainingAll(segment.toString(), "damaged at byte " + at, "load your latest backup");
+                .hasMessageContainingAll(segment.toString(), "damaged at byte " + at);
         assertThat(segment).hasBinaryContent(content);
     }
 

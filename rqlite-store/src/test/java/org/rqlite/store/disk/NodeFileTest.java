@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.rqlite.store.StoreException;
 
 class NodeFileTest {
     private static final UUID CLUSTER = UUID.fromString("6f1c8c2e-0000-4000-8000-0123456789ab");
@@ -116,8 +117,7 @@ class NodeFileTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-                    "format": 1,             | "format": 2,          | format 2 is not known
-                    "format": 1,             | "format": "1",        | format 1 is not known
+                    "format": 1,             | "format": "1",        | "format" is not a whole number
                     "format": 1,             | ''                    | "format" is missing
                     "node_id": "n1"          | "node_id": " "        | node id is empty
                     "node_id": "n1"          | "node_id": 7          | "node_id" is not a text
@@ -128,7 +128,7 @@ class NodeFileTest {
                     "node_id": "n1",         | "node_id": "n1", "x": 1, | "x" is unknown
                     "node_id": "n1",         | "node_id": "n1"       | expected at character
                     """)
-    void refusesADamagedFileAndNamesFaultFileAndCure(String sound, String damaged, String fault) throws IOException {
+    void refusesADamagedFileAndNamesFaultAndFile(String sound, String damaged, String fault) throws IOException {
         NodeFile.startAs(folder, "n1", random);
         var file = folder.resolve("node.json");
         var text = Files.readString(file);
@@ -137,7 +137,16 @@ class NodeFileTest {
 
         assertThatThrownBy(() -> NodeFile.start(folder, "n1", random))
                 .isInstanceOf(DataFolderException.class)
-                .hasMessageContainingAll(file.toString(), fault, "restore that file from a copy");
+                .hasMessageContainingAll(file.toString(), fault);
+    }
+
+    @Test
+    void doesNotTakeTheFileOfALaterVersionForDamaged() throws IOException {
+        Files.writeString(folder.resolve("node.json"), "{\"format\": 2}");
+
+        assertThatThrownBy(() -> NodeFile.start(folder, "n1", random))
+                .isInstanceOf(StoreException.class)
+                .hasMessageContainingAll("has format 2", "run the version that wrote the data directory");
     }
 
     @Test

@@ -60,14 +60,14 @@ class RecoveryTest {
     }
 
     @Test
-    void refusesWithoutCleanIfTheLogStartsLaterAndNamesTheBackupS11() throws Exception {
+    void refusesWithoutCleanIfTheLogStartsLaterS11() throws Exception {
         Files.delete(data.resolve("db/CLEAN"));
         var main = Files.readAllBytes(data.resolve("db/db.sqlite"));
 
         assertThat(lost())
                 .contains(
                         "there is no marker CLEAN",
-                        "either your latest backup",
+                        "the log no longer holds all writes",
                         data.resolve("db").toString());
 
         assertThat(data.resolve("db/db.sqlite")).hasBinaryContent(main);

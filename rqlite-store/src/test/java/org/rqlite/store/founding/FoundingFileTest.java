@@ -67,17 +67,6 @@ class FoundingFileTest {
 
         assertThatThrownBy(() -> FoundingFile.read(folder))
                 .isInstanceOf(DataFolderException.class)
-                .hasMessageContaining("founding is damaged")
-                .hasMessageContaining("restore that file");
-    }
-
-    @Test
-    void dropsAFoundingThatAPersonGaveUp() {
-        var record = FoundingRecord.EMPTY.with(PLAN, EntryState.ACTIVATED);
-
-        assertThat(record.forgotten(PLAN.id()).state(PLAN.id())).contains(EntryState.DROPPED);
-        assertThatThrownBy(() -> FoundingRecord.EMPTY.forgotten(PLAN.id()))
-                .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("is not active on this node");
+                .hasMessageContaining("founding is damaged");
     }
 }

@@ -65,6 +65,7 @@ class GreeterTest {
                         book,
                         client,
                         knowsLeader,
+                        _ -> {},
                         () -> {},
                         new SplittableRandom(1),
                         (reason, message, _) -> halts.add(reason + " " + message))

@@ -30,6 +30,7 @@ import org.rqlite.engine.log.Position;
 import org.rqlite.engine.log.ReplicatedRecord.Member;
 import org.rqlite.engine.log.TermIndex;
 import org.rqlite.engine.sqlite.ContentPiece;
+import org.rqlite.store.LogEnd;
 
 class MessageCodecTest {
     private static final Path GOLDEN = Path.of("src/test/resources/org/rqlite/store/peer/messages-v1.hex");
@@ -92,6 +93,19 @@ class MessageCodecTest {
         var question = new Question.Consent(300, true);
 
         assertThat(MessageCodec.question(MessageCodec.encode(question))).isEqualTo(question);
+    }
+
+    @Test
+    void carriesTheEndOfALog() {
+        var end = Optional.of(new LogEnd(new UUID(1, 2), 3, -1));
+        var origin = Optional.of(new LogEnd(new UUID(4, 5), 6, 7));
+
+        assertThat(MessageCodec.question(MessageCodec.encode(new Question.Log())))
+                .isEqualTo(new Question.Log());
+        for (var answer :
+                List.of(new Answer.LogIs(end, origin, true), new Answer.LogIs(Optional.empty(), end, false))) {
+            assertThat(MessageCodec.answer(MessageCodec.encode(answer))).isEqualTo(answer);
+        }
     }
 
     @Test
