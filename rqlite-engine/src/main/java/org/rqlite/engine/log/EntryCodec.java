@@ -26,6 +26,8 @@ public final class EntryCodec {
     /// | 2 | settings and temporary objects that last as long as a request; a table named `dbstat` |
     /// | 3 | entries that have all nodes hash their databases, to be compared |
     /// | 4 | full-text indexes write their pending terms before the schema is read anew |
+    /// | 4 | virtual tables forget what was rolled back, and see changes to their shadow tables |
+    /// | 4 | no write reads a table that differs from node to node, however it is hidden |
     public static final int VERSION = 4;
 
     private static final int FIRST = 1; // of all kinds of entries that there are

@@ -10,16 +10,6 @@ import org.rqlite.engine.sql.Tokenizer.Kind;
 
 /// Finds the traits of one statement that decide where it may run.
 final class FeatureReader {
-    // table-valued forms of settings that depend on the schema alone
-    private static final Set<String> SCHEMA_PRAGMAS = Set.of(
-            "pragma_foreign_key_list",
-            "pragma_index_info",
-            "pragma_index_list",
-            "pragma_index_xinfo",
-            "pragma_table_info",
-            "pragma_table_list",
-            "pragma_table_xinfo");
-
     private static final Set<String> CHECKS = Set.of("integrity_check", "quick_check");
     private static final String FUNCTION = "pragma_"; // what the table-valued forms begin with
     private static final String OURS = "rqlite_counters"; // see `Counters`
@@ -48,9 +38,11 @@ final class FeatureReader {
             if (name.startsWith("sqlite_stat") && isWritten(i)) found.add(Feature.WRITES_STATISTICS);
             if (name.equals(OURS) && (token.kind() != Kind.STRING || isWritten(i) || is(i - 1, "FROM")))
                 found.add(Feature.NAMES_OURS);
-            if (readsNode(name) && isRead(i)) found.add(Feature.READS_NODE);
+            var function = LocalNames.isPragmaFunction(name);
+            if (function || name.equals(LocalNames.PAGES)) found.add(Feature.NAMES_LOCAL_TABLE);
+            if (function && isRead(i) && !isViewOfTables(name)) found.add(Feature.READS_NODE);
             if (checksIntegrity(name)) found.add(Feature.CHECKS_INTEGRITY);
-            if (name.equals("dbstat") && isRead(i)) found.add(Feature.READS_PAGES);
+            if (name.equals(LocalNames.PAGES) && isRead(i)) found.add(Feature.READS_PAGES);
         }
         if (verb == Verb.CREATE && makesTemporary()) found.add(Feature.TEMPORARY);
         return found;
@@ -71,10 +63,9 @@ final class FeatureReader {
         return name.startsWith(FUNCTION) && CHECKS.contains(name.substring(FUNCTION.length()));
     }
 
-    private static boolean readsNode(String name) {
-        return name.startsWith(FUNCTION)
-                && !SCHEMA_PRAGMAS.contains(name)
-                && PragmaRules.isKnown(name.substring(FUNCTION.length()));
+    // a view of the list of tables is common, and only a write that reads it does harm
+    private boolean isViewOfTables(String name) {
+        return name.equals("pragma_table_list") && verb == Verb.CREATE && (is(1, "VIEW") || is(2, "VIEW"));
     }
 
     /// Whether a name may stand for a table that is read, and for none that the statement itself

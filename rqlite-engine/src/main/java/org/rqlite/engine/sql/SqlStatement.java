@@ -46,6 +46,8 @@ public record SqlStatement(
         /// Reads the table `dbstat`: that of the database if it has one, else how this node has stored
         /// it.
         READS_PAGES,
+        /// Contains one of the [LocalNames], though perhaps as the name of something else.
+        NAMES_LOCAL_TABLE,
         /// Names a table that the store keeps for itself.
         NAMES_OURS,
         /// Goes back to a savepoint: `ROLLBACK TO`.

@@ -81,7 +81,8 @@ public final class StatementGate {
             case INTO -> Optional.of("VACUUM INTO is not supported: ask for a backup instead");
             case WRITES_STATISTICS -> Optional.of("writing to sqlite_stat tables is not supported: use ANALYZE");
             case READS_NODE ->
-                Optional.of("pragma functions are not supported in writes: they differ from node to node");
+                Optional.of("pragma functions are not supported in writes: they differ from node to node;"
+                        + " read sqlite_schema instead, or query the value first and pass it as a parameter");
             case INDEXES_NOW ->
                 Optional.of("non-deterministic use of the current time in an index or generated column");
             case INDEXES_TIME_ZONE ->
@@ -90,7 +91,7 @@ public final class StatementGate {
             case INDEXES_MATHEMATICS ->
                 Optional.of(
                         "exp(), ln(), sin() and the like are not supported in an index or generated column: another SQLite gives other last digits and would miss rows; keep the value in a column of its own");
-            case CHECKS_INTEGRITY, DEFERRED, ENLARGES, VIRTUAL, TO_SAVEPOINT -> Optional.empty();
+            case CHECKS_INTEGRITY, DEFERRED, ENLARGES, NAMES_LOCAL_TABLE, VIRTUAL, TO_SAVEPOINT -> Optional.empty();
         };
     }
 

@@ -69,6 +69,8 @@ final class RequestRunner {
 
     /// Runs a request in its own right, with statements compiled for it: what it answers is final (S6).
     RequestResult alone(LoggedRequest request) {
+        var touches = mayTouchShadowTable(request);
+        if (touches) writer.reconnectVirtualTables();
         begin(request);
         writer.beginStatistics();
         var result = request.transaction() ? asTransaction(request) : eachAlone(request);
@@ -78,7 +80,20 @@ final class RequestRunner {
         if (has(request, SqlStatement::lastsForRequest)) writer.endSettings();
         if (has(request, statement -> statement.features().contains(Feature.TEMPORARY))) writer.dropTemporary();
         if (has(request, statement -> statement.verb() == Verb.PRAGMA)) writer.readState();
+        if (touches || mayHaveUndone(request, result) || mayTouchShadowTable(request)) writer.reconnectVirtualTables();
         return result;
+    }
+
+    /// A virtual table does not notice that its shadow tables change, unless it has only just been connected.
+    private boolean mayTouchShadowTable(LoggedRequest request) {
+        return request.statements().stream().anyMatch(text -> writer.schema().mayTouchShadowTable(text.sql()));
+    }
+
+    /// A virtual table may remember what was rolled back, as FTS4 does with `automerge`.
+    private boolean mayHaveUndone(LoggedRequest request, RequestResult result) {
+        return !(result instanceof RequestResult.Answered(var results))
+                || results.stream().anyMatch(Failed.class::isInstance)
+                || has(request, statement -> statement.verb() == Verb.ROLLBACK);
     }
 
     private boolean has(LoggedRequest request, Predicate<SqlStatement> trait) {

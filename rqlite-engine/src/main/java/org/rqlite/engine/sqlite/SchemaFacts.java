@@ -1,12 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.engine.sqlite;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Pattern;
+import org.rqlite.engine.sql.LocalNames;
 import org.rqlite.engine.sql.SqlScript;
 import org.rqlite.engine.sql.SqlStatement;
 
@@ -16,6 +21,8 @@ final class SchemaFacts {
     /// Functions that look at the connection's counters.
     static final Set<String> COUNTER_FUNCTIONS = Set.of("last_insert_rowid", "changes");
 
+    private static final String SHADOW_SUFFIX =
+            "_(config|content|data|docsize|idx|node|parent|rowid|segdir|segments|stat)\\b";
     private static final int SCRIPTS_MAX = 10_000;
 
     private final StatementCache statements;
@@ -23,7 +30,10 @@ final class SchemaFacts {
     private final AtomicLong version = new AtomicLong();
     private boolean stale = true;
     private boolean deferredConstraints;
-    private boolean virtualTables;
+    private final List<VirtualTable> virtualTables = new ArrayList<>();
+    private final Set<String> localNames = new HashSet<>(); // never shrinks: a rollback brings a view back unnoticed
+    private Optional<Pattern> shadowNames = Optional.empty();
+    private boolean shadowTriggers;
     private boolean triggers;
     private boolean counters;
     private boolean statistics;
@@ -37,6 +47,9 @@ final class SchemaFacts {
     /// @param hasRowid false for one `WITHOUT ROWID`
     /// @param calls as they stand in the schema, such as `date(ts)`
     record TimedTable(boolean hasRowid, Set<String> calls) {}
+
+    /// @param schema `main` or `temp`
+    record VirtualTable(String schema, String name, String definition) {}
 
     SchemaFacts(StatementCache statements) {
         this.statements = statements;
@@ -63,13 +76,34 @@ final class SchemaFacts {
     /// ends, so what it then writes depends on how requests are grouped.
     boolean virtualTables() {
         refresh();
-        return virtualTables;
+        return !virtualTables.isEmpty();
+    }
+
+    List<VirtualTable> virtualTableList() {
+        refresh();
+        return List.copyOf(virtualTables);
+    }
+
+    /// The [LocalNames] that occur in the schema, or once did.
+    Set<String> localNames() {
+        refresh();
+        return localNames;
+    }
+
+    /// Whether a text, or a trigger that it may fire, names a table in which a virtual table stores its data.
+    boolean mayTouchShadowTable(String sql) {
+        refresh();
+        return shadowTriggers || namesShadowTable(sql);
+    }
+
+    private boolean namesShadowTable(String sql) {
+        return shadowNames.isPresent() && shadowNames.get().matcher(sql).find();
     }
 
     /// Whether a trigger or a virtual table inserts rows of its own when a client inserts one.
     boolean insertsOfTheirOwn() {
         refresh();
-        return triggers || virtualTables;
+        return triggers || !virtualTables.isEmpty();
     }
 
     /// Whether a trigger or view looks at the connection's counters.
@@ -116,7 +150,7 @@ final class SchemaFacts {
     private void refresh() {
         if (!stale) return;
         deferredConstraints = false;
-        virtualTables = false;
+        virtualTables.clear();
         triggers = false;
         counters = false;
         statistics = false;
@@ -133,7 +167,7 @@ final class SchemaFacts {
                 statistics |= table.equals("sqlite_stat1");
                 samples |= table.equals("sqlite_stat4");
                 pages |= table.equalsIgnoreCase("dbstat");
-                var timed = add(Texts.fromUtf8(statement.columnBytes(0)), indexed);
+                var timed = add("main", table, Texts.fromUtf8(statement.columnBytes(0)), indexed);
                 if (!timed.isEmpty())
                     calls.computeIfAbsent(table, _ -> new HashSet<>()).addAll(timed);
             }
@@ -141,6 +175,7 @@ final class SchemaFacts {
             statements.give(sql, statement);
         }
         readTemporary();
+        readShadowNames();
         indexedTimeFunctions = Set.copyOf(indexed);
         var tables = new HashMap<String, TimedTable>();
         calls.forEach((table, texts) -> tables.put(table, new TimedTable(hasRowid(table), Set.copyOf(texts))));
@@ -156,9 +191,28 @@ final class SchemaFacts {
         try {
             for (var row = statement.execute(SqliteStatement.NO_VALUES); row; row = statement.step()) {
                 triggers |= statement.columnLong(1) != 0;
-                pages |= Texts.fromUtf8(statement.columnBytes(2)).equalsIgnoreCase("dbstat");
-                var _ = add(Texts.fromUtf8(statement.columnBytes(0)), new HashSet<>());
+                var table = Texts.fromUtf8(statement.columnBytes(2));
+                pages |= table.equalsIgnoreCase("dbstat");
+                var _ = add("temp", table, Texts.fromUtf8(statement.columnBytes(0)), new HashSet<>());
             }
+        } finally {
+            statements.give(sql, statement);
+        }
+    }
+
+    private void readShadowNames() {
+        shadowNames = virtualTables.stream()
+                .map(table -> table.name().replaceFirst("(?s).*[\"'`]", "")) // a quote may be doubled in SQL
+                .map(Pattern::quote)
+                .reduce((some, next) -> some + "|" + next)
+                .map(names -> Pattern.compile("(" + names + ")" + SHADOW_SUFFIX, Pattern.CASE_INSENSITIVE));
+        shadowTriggers = false;
+        if (!triggers || virtualTables.isEmpty()) return;
+        var sql = "SELECT sql FROM main.sqlite_schema WHERE type = 'trigger'";
+        var statement = statements.take(sql);
+        try {
+            for (var row = statement.execute(SqliteStatement.NO_VALUES); row; row = statement.step())
+                shadowTriggers |= namesShadowTable(Texts.fromUtf8(statement.columnBytes(0)));
         } finally {
             statements.give(sql, statement);
         }
@@ -175,13 +229,16 @@ final class SchemaFacts {
     }
 
     /// @return the calls of functions of time that this text indexes
-    private Set<String> add(String text, Set<String> indexed) {
+    private Set<String> add(String schema, String table, String text, Set<String> indexed) {
         if (scripts.size() >= SCRIPTS_MAX) scripts.clear();
         var script = scripts.computeIfAbsent(text, SqlScript::split);
         var calls = new HashSet<String>();
         for (var statement : script.statements()) {
             deferredConstraints |= statement.features().contains(SqlStatement.Feature.DEFERRED);
-            virtualTables |= statement.features().contains(SqlStatement.Feature.VIRTUAL);
+            if (statement.features().contains(SqlStatement.Feature.VIRTUAL))
+                virtualTables.add(new VirtualTable(schema, table, text));
+            if (statement.features().contains(SqlStatement.Feature.NAMES_LOCAL_TABLE))
+                localNames.addAll(LocalNames.in(text));
             counters |= statement.calls().stream().anyMatch(COUNTER_FUNCTIONS::contains);
             indexed.addAll(statement.indexedTimeFunctions());
             calls.addAll(statement.indexedTimeCalls());

@@ -162,6 +162,8 @@ final class TextRunner {
         writer.applying(Optional.of(new Applying(Objects.requireNonNull(request), sql)));
         SqliteStatement running;
         try {
+            var objection = writer.objection(statement);
+            if (objection.isPresent()) return objection.get();
             writer.beginStatement(statement);
             running = compiled.take(sql);
         } catch (SqliteException e) {

@@ -22,7 +22,11 @@ final class Writer implements AutoCloseable {
     private static final int KEEPS_LAST_INSERT_ID = 2;
     private static final int OWN_LIMITS = 2;
     private static final int FLUSHES_VIRTUAL_TABLES = 4;
+    private static final int RECONNECTS_VIRTUAL_TABLES = 4;
+    private static final int REFUSES_LOCAL_TABLES = 4;
 
+    // or a request would be charged for loading it
+    private static final String LOADS_SCHEMA = "SELECT count(*) FROM sqlite_schema";
     private static final int BUSY_TIMEOUT_MILLIS = 5000;
     private static final int CHECKPOINT_TIMEOUT_MILLIS = 250;
 
@@ -32,6 +36,7 @@ final class Writer implements AutoCloseable {
     private final RequestFunctions functions;
     private final Counters counters;
     private final SchemaFacts schema;
+    private final LocalTables localTables;
     private volatile ConnectionState state; // read by any thread; its last id is the one before the first request
     private boolean rolledBack; // a whole transaction, by SQLite or by us
     private long rollbacks; // how often that has happened
@@ -49,6 +54,7 @@ final class Writer implements AutoCloseable {
         functions = RequestFunctions.install(connection);
         counters = Counters.install(connection, statements);
         schema = new SchemaFacts(statements);
+        localTables = new LocalTables(connection, schema);
         indexedTimes = new IndexedTimes(statements, functions.timeFunctions(), schema);
         connection.onProgress(StepCounter.INTERVAL, () -> stopped || steps.getAsBoolean());
         connection.onRollback(() -> {
@@ -79,7 +85,7 @@ final class Writer implements AutoCloseable {
         var writer = new Writer(connection, state);
         connection.run("BEGIN IMMEDIATE"); // makes -wal and -shm, which readers cannot
         connection.run("ROLLBACK");
-        connection.run("SELECT count(*) FROM sqlite_schema"); // or a request would be charged for loading it
+        connection.run(LOADS_SCHEMA);
         return writer;
     }
 
@@ -158,7 +164,9 @@ final class Writer implements AutoCloseable {
         // until then each node went by what it had seen since its start
         if (level < KEEPS_LAST_INSERT_ID && featureLevel >= KEEPS_LAST_INSERT_ID)
             counters.restore(state.lastInsertId(), 0);
+        var first = level < RECONNECTS_VIRTUAL_TABLES;
         level = featureLevel;
+        if (first) reconnectVirtualTables();
         if (level >= OWN_LIMITS) ClientLimits.allowWhatSqliteDoes(connection);
         if (level >= WITHOUT_SAMPLES && schema.hasSamples()) dropSamples();
     }
@@ -166,6 +174,18 @@ final class Writer implements AutoCloseable {
     /// Before a request whose SQL looks at the counters.
     void beginCounters() {
         counters.begin(level < KEEPS_LAST_INSERT_ID ? 0 : counters.lastInsertId());
+    }
+
+    /// Why a statement must not run, although SQLite would run it.
+    Optional<Failed> objection(SqlStatement statement) {
+        return level < REFUSES_LOCAL_TABLES ? Optional.empty() : localTables.refusal(statement);
+    }
+
+    /// Makes the virtual tables forget what they keep in memory, as a restart would. Called between requests.
+    void reconnectVirtualTables() {
+        if (level < RECONNECTS_VIRTUAL_TABLES || !schema.virtualTables()) return;
+        connection.run("PRAGMA writable_schema = RESET");
+        connection.run(LOADS_SCHEMA);
     }
 
     /// Before a statement runs.

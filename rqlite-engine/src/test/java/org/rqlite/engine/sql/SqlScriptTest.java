@@ -161,7 +161,9 @@ class SqlScriptTest {
                 "CREATE TABLE t(a, b AS (exp(a)) STORED) # INDEXES_MATHEMATICS",
             })
     void findsTraits(String sql, Feature feature) {
-        assertThat(only(sql).features()).containsExactly(feature);
+        assertThat(only(sql).features())
+                .filteredOn(one -> one != Feature.NAMES_LOCAL_TABLE)
+                .containsExactly(feature);
     }
 
     @ParameterizedTest

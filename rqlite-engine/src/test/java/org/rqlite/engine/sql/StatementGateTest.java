@@ -189,7 +189,8 @@ class StatementGateTest {
                 "VACUUM INTO '/x' # VACUUM INTO is not supported: ask for a backup instead",
                 "DELETE FROM sqlite_stat1 # writing to sqlite_stat tables is not supported: use ANALYZE",
                 "CREATE VIEW v AS SELECT * FROM pragma_database_list # pragma functions are not supported in"
-                        + " writes: they differ from node to node",
+                        + " writes: they differ from node to node; read sqlite_schema instead, or query the value"
+                        + " first and pass it as a parameter",
                 "CREATE INDEX i ON t(date('now')) # non-deterministic use of the current time in an index or generated"
                         + " column",
             })
