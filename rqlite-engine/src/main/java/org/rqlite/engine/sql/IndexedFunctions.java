@@ -24,6 +24,11 @@ final class IndexedFunctions {
             "acos", "acosh", "asin", "asinh", "atan", "atan2", "atanh", "atn2", "cos", "cosh", "cot", "coth", "exp",
             "ln", "log", "log10", "log2", "pow", "power", "sin", "sinh", "tan", "tanh");
 
+    // after one of these words, LIKE was the name of a column
+    private static final Set<String> AFTER_A_NAME = Set.of(
+            "and", "as", "asc", "between", "collate", "desc", "else", "end", "escape", "glob", "in", "is", "isnull",
+            "not", "notnull", "or", "then", "when");
+
     private final String sql;
     private final List<Token> tokens;
     private final Set<String> functions = new HashSet<>();
@@ -31,6 +36,7 @@ final class IndexedFunctions {
     private boolean now;
     private boolean zone;
     private boolean mathematics;
+    private boolean like;
 
     private IndexedFunctions(String sql, List<Token> tokens) {
         this.sql = sql;
@@ -70,6 +76,11 @@ final class IndexedFunctions {
         return mathematics;
     }
 
+    /// Whether there is the operator or function `LIKE`.
+    boolean like() {
+        return like;
+    }
+
     private void look() {
         if (is(0, "CREATE") && (is(1, "INDEX") || (is(1, "UNIQUE") && is(2, "INDEX")))) {
             lookWithin(0, tokens.size(), true);
@@ -89,7 +100,10 @@ final class IndexedFunctions {
 
     /// @param indexed whether this is an index or a generated column for certain
     private void lookWithin(int from, int to, boolean indexed) {
+        var inExpressions = false; // behind the names of an index and its table
         for (var i = from; i + 1 < to; i++) {
+            inExpressions |= tokens.get(i).kind() == Kind.OPEN;
+            like |= indexed && inExpressions && isLike(i);
             if (tokens.get(i + 1).kind() != Kind.OPEN) continue;
             mathematics |= indexed && isOneOf(MATHEMATICS, i);
             if (!isOneOf(TIME_FUNCTIONS, i)) continue;
@@ -102,6 +116,13 @@ final class IndexedFunctions {
                     .filter(token -> token.kind() == Kind.STRING)
                     .anyMatch(token -> ZONES.contains(token.name().toLowerCase(Locale.ROOT)));
         }
+    }
+
+    private boolean isLike(int at) {
+        var next = tokens.get(at + 1);
+        if (next.kind() == Kind.OPEN) return isOneOf(Set.of("like"), at);
+        if (!is(at, "LIKE") || next.kind() == Kind.SIGN || next.kind() == Kind.CLOSE) return false;
+        return next.kind() != Kind.WORD || !isOneOf(AFTER_A_NAME, at + 1);
     }
 
     private boolean isOneOf(Set<String> names, int at) {

@@ -64,6 +64,8 @@ public record SqlStatement(
         INDEXES_NOW,
         /// Puts a time by the machine's time zone there.
         INDEXES_TIME_ZONE,
+        /// Puts the result of `LIKE` there, which depends on a setting.
+        INDEXES_LIKE,
         /// Puts numbers there whose last digits depend on the C library.
         INDEXES_MATHEMATICS
     }

@@ -48,6 +48,7 @@ final class StatementReader {
         if (indexedTime.now()) features.add(Feature.INDEXES_NOW);
         if (indexedTime.zone()) features.add(Feature.INDEXES_TIME_ZONE);
         if (indexedTime.mathematics()) features.add(Feature.INDEXES_MATHEMATICS);
+        if (indexedTime.like()) features.add(Feature.INDEXES_LIKE);
         var targets = new TargetReader(tokens);
         if ((schema || verb.changesRows()) && targets.enlarges()) features.add(Feature.ENLARGES);
         var simple = verb.changesRows() && !features.contains(Feature.ENLARGES);

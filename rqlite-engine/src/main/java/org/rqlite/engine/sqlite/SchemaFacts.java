@@ -39,6 +39,7 @@ final class SchemaFacts {
     private boolean statistics;
     private boolean samples;
     private boolean pages;
+    private boolean indexedLike;
     private Set<String> indexedTimeFunctions = Set.of();
     private Map<String, TimedTable> timedTables = Map.of();
 
@@ -118,6 +119,13 @@ final class SchemaFacts {
         return pages;
     }
 
+    /// Whether an index or a generated column uses `LIKE`, as one of a loaded file may. A connection that has ever run
+    /// `PRAGMA case_sensitive_like` cannot read such a schema: SQLite calls it corrupt.
+    boolean indexesLike() {
+        refresh();
+        return indexedLike;
+    }
+
     /// Functions of time that indexes and generated columns call.
     Set<String> indexedTimeFunctions() {
         refresh();
@@ -156,6 +164,7 @@ final class SchemaFacts {
         statistics = false;
         samples = false;
         pages = false;
+        indexedLike = false;
         var indexed = new HashSet<String>();
         var calls = new HashMap<String, Set<String>>();
         var sql = "SELECT sql, type = 'trigger', tbl_name FROM main.sqlite_schema WHERE sql IS NOT NULL";
@@ -239,6 +248,7 @@ final class SchemaFacts {
                 virtualTables.add(new VirtualTable(schema, table, text));
             if (statement.features().contains(SqlStatement.Feature.NAMES_LOCAL_TABLE))
                 localNames.addAll(LocalNames.in(text));
+            indexedLike |= statement.features().contains(SqlStatement.Feature.INDEXES_LIKE);
             counters |= statement.calls().stream().anyMatch(COUNTER_FUNCTIONS::contains);
             indexed.addAll(statement.indexedTimeFunctions());
             calls.addAll(statement.indexedTimeCalls());

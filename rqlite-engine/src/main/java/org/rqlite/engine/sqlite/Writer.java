@@ -8,6 +8,7 @@ import org.rqlite.api.Halt;
 import org.rqlite.api.StatementResult.Failed;
 import org.rqlite.engine.log.ConnectionState;
 import org.rqlite.engine.sql.SqlStatement;
+import org.rqlite.engine.sql.SqlStatement.Feature;
 
 /// The one connection that changes the database, and what belongs to it. Apply thread only.
 ///
@@ -17,6 +18,13 @@ final class Writer implements AutoCloseable {
     static final Failed HIGHEST_ROWID =
             new Failed(0, "rowid 9223372036854775807 is not supported: SQLite would choose later ones at random");
 
+    private static final String LIKE_SETTING = "case_sensitive_like";
+    private static final Failed INDEXES_LIKE = new Failed(
+            ResultCodes.ERROR,
+            "LIKE is not supported in an index or generated column: it depends on a setting; use GLOB or instr()");
+    private static final Failed CHANGES_LIKE = new Failed(
+            ResultCodes.ERROR,
+            "PRAGMA case_sensitive_like is not supported while an index or generated column uses LIKE: drop that first");
     // feature levels
     private static final int WITHOUT_SAMPLES = 2;
     private static final int KEEPS_LAST_INSERT_ID = 2;
@@ -43,6 +51,7 @@ final class Writer implements AutoCloseable {
     private Optional<Failed> refusal = Optional.empty(); // of what the last statement did
     private final IndexedTimes indexedTimes;
     private boolean statisticsChanged; // since the last call of `beginStatistics`
+    private boolean keepsLike; // has never run the pragma, see SchemaFacts#indexesLike
     private int level = 1;
     private volatile Optional<Applying> applying = Optional.empty(); // read by any thread
     private volatile boolean stopped; // set by any thread
@@ -81,8 +90,10 @@ final class Writer implements AutoCloseable {
         connection.run("PRAGMA cache_size = -65536");
         connection.run("PRAGMA temp_store = FILE");
         ClientLimits.set(connection, config);
-        state.pragmas().forEach(connection::run);
         var writer = new Writer(connection, state);
+        writer.keepsLike = !state.caseSensitiveLike() && writer.schema.indexesLike();
+        for (var pragma : state.pragmas())
+            if (!writer.keepsLike || !pragma.contains(LIKE_SETTING)) connection.run(pragma);
         connection.run("BEGIN IMMEDIATE"); // makes -wal and -shm, which readers cannot
         connection.run("ROLLBACK");
         connection.run(LOADS_SCHEMA);
@@ -178,12 +189,18 @@ final class Writer implements AutoCloseable {
 
     /// Why a statement must not run, although SQLite would run it.
     Optional<Failed> objection(SqlStatement statement) {
-        return level < REFUSES_LOCAL_TABLES ? Optional.empty() : localTables.refusal(statement);
+        // SQLite itself refuses it at every level, except on a connection that has left the setting alone
+        if (statement.features().contains(Feature.INDEXES_LIKE) && keepsLike) return Optional.of(INDEXES_LIKE);
+        if (level < REFUSES_LOCAL_TABLES) return Optional.empty();
+        var setsLike = statement.pragma().filter(pragma -> pragma.name().equals(LIKE_SETTING));
+        if (setsLike.isPresent() && schema.indexesLike()) return Optional.of(CHANGES_LIKE);
+        return localTables.refusal(statement);
     }
 
     /// Makes the virtual tables forget what they keep in memory, as a restart would. Called between requests.
     void reconnectVirtualTables() {
         if (level < RECONNECTS_VIRTUAL_TABLES || !schema.virtualTables()) return;
+        if (state.caseSensitiveLike() && schema.indexesLike()) return; // it could not read the schema again
         connection.run("PRAGMA writable_schema = RESET");
         connection.run(LOADS_SCHEMA);
     }
