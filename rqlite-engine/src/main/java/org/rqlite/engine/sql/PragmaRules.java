@@ -90,11 +90,11 @@ final class PragmaRules {
             Set.of("journal_mode", "query_only", "synchronous", "wal_autocheckpoint", "wal_checkpoint");
 
     private static final Map<String, String> INSTEAD = Map.of(
-            "data_store_directory", "temporary files are in the data folder",
+            "data_store_directory", "temporary files are in the data directory",
             "max_page_count", "start the nodes with -disk-reserve",
             "schema_version", "SQLite counts changes of the schema itself",
             "secure_delete", "VACUUM makes the file anew, without what was deleted",
-            "temp_store_directory", "temporary files are in the data folder",
+            "temp_store_directory", "temporary files are in the data directory",
             "writable_schema", "use ALTER TABLE, or load the database as a file");
 
     // settings that SQLite answers with the value that was set, and the column's name

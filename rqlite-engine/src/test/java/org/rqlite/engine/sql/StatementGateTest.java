@@ -75,7 +75,7 @@ class StatementGateTest {
             value = {
                 "PRAGMA writable_schema = 1 # writable_schema # use ALTER TABLE, or load the database as a file",
                 "PRAGMA [main].[writable_schema] (1) # writable_schema # use ALTER TABLE, or load the database as a file",
-                "PRAGMA temp_store_directory = '/tmp' # temp_store_directory # temporary files are in the data folder",
+                "PRAGMA temp_store_directory = '/tmp' # temp_store_directory # temporary files are in the data directory",
                 "PRAGMA schema_version = 7 # schema_version # SQLite counts changes of the schema itself",
                 "PRAGMA secure_delete = FAST # secure_delete # VACUUM makes the file anew, without what was deleted",
                 "PRAGMA max_page_count = 1 # max_page_count # start the nodes with -disk-reserve",
