@@ -19,7 +19,7 @@ public interface Verification {
 
     /// The last round, also one that is under way, as the leader knows it.
     ///
-    /// @return empty if that has led none since it has started
+    /// @return empty if no running node knows of one
     /// @throws DatabaseException if no leader could be asked
     Optional<Report> last();
 
@@ -32,6 +32,7 @@ public interface Verification {
     /// @param bytes of values compared
     /// @param silent nodes that could not be compared, or not everywhere
     /// @param differences what is not the same everywhere; at most a hundred
+    /// @param damaged nodes that have found their database file damaged
     record Report(
             State state,
             Instant began,
@@ -39,11 +40,41 @@ public interface Verification {
             long rows,
             long bytes,
             List<String> silent,
-            List<Difference> differences) {
+            List<Difference> differences,
+            List<String> damaged) {
         /// Copies the lists.
         public Report {
             silent = List.copyOf(silent);
             differences = List.copyOf(differences);
+            damaged = List.copyOf(damaged);
+        }
+
+        /// Creates a report without damaged nodes.
+        ///
+        /// @param state whether it has ended, and how
+        /// @param began when
+        /// @param took until its end, or until now
+        /// @param rows compared
+        /// @param bytes of values compared
+        /// @param silent nodes that could not be compared, or not everywhere
+        /// @param differences what is not the same everywhere
+        public Report(
+                State state,
+                Instant began,
+                Duration took,
+                long rows,
+                long bytes,
+                List<String> silent,
+                List<Difference> differences) {
+            this(state, began, took, rows, bytes, silent, differences, List.of());
+        }
+
+        /// The same report with another state.
+        ///
+        /// @param other the state
+        /// @return a copy
+        public Report with(State other) {
+            return new Report(other, began, took, rows, bytes, silent, differences, damaged);
         }
 
         /// The same as `/debug/verify` and `/status` show it.
@@ -57,6 +88,7 @@ public interface Verification {
             facts.put("rows", Diagnostic.of(rows));
             facts.put("bytes", Diagnostic.of(bytes));
             facts.put("silent", texts(silent));
+            facts.put("damaged", texts(damaged));
             facts.put(
                     "differences",
                     new Diagnostic.Items(
@@ -73,14 +105,18 @@ public interface Verification {
     enum State {
         /// It is under way.
         RUNNING,
-        /// All nodes that answered hold the same.
+        /// Every member has answered, and all hold the same.
         EQUAL,
         /// Some nodes differ from the majority: they exit, and fetch the database of another.
         DIFFERENT,
         /// Nodes differ, and no majority says what is right: a person has to.
         UNDECIDED,
         /// It did not get to its end, because the leader changed or the log took too long.
-        BROKEN_OFF
+        BROKEN_OFF,
+        /// The nodes that answered hold the same, but some members did not answer.
+        INCOMPLETE,
+        /// The database file of a node is damaged: the node exits, and repairs it at its next start.
+        DAMAGED
     }
 
     /// Rows of a table that nodes hold differently.

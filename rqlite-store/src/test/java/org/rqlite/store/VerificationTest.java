@@ -14,9 +14,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rqlite.api.DatabaseException;
+import org.rqlite.api.Diagnostic;
 import org.rqlite.api.Verification.Difference;
 import org.rqlite.api.Verification.Report;
 import org.rqlite.api.Verification.State;
+import org.rqlite.api.metrics.Sample;
 import org.rqlite.store.disk.ForgedDatabase;
 
 /// Databases that differ although each is sound by itself.
@@ -79,11 +81,7 @@ class VerificationTest {
         try (var cluster = cluster(3)) {
             var different = cluster.awaitLeader();
             forge(different);
-            StoreCluster.eventually(() -> {
-                if (different.leads()) return;
-                cluster.awaitLeader().store().services().cluster().stepDown(Optional.of(different.id), WAIT);
-                assertThat(different.leads()).isTrue();
-            });
+            lead(cluster, different);
 
             var report = verify(different);
 
@@ -93,9 +91,42 @@ class VerificationTest {
             different.crash();
             different.halts.clear();
             different.open();
-            StoreCluster.eventually(() -> assertThat(verify(next))
-                    .matches(found ->
-                            found.state() == State.EQUAL && found.silent().isEmpty()));
+            awaitShownEverywhere(cluster, "different", different.id);
+            assertThat(verify(next).began()).isAfter(report.began());
+            StoreCluster.eventually(() -> assertThat(verify(next).state()).isEqualTo(State.EQUAL));
+        }
+    }
+
+    @Test
+    void aClientOfAFollowerLearnsThatTheLeaderDiffers() throws Exception {
+        try (var cluster = cluster(3)) {
+            var different = cluster.awaitLeader();
+            forge(different);
+            lead(cluster, different);
+            var follower = cluster.running().filter(node -> node != different).findFirst();
+
+            var report = verify(follower.orElseThrow());
+
+            assertThat(report.differences()).containsExactly(new Difference("t", "", "", List.of(different.id)));
+            StoreCluster.eventually(() ->
+                    assertThat(different.halts).singleElement().asString().contains("DIFFERENT", "tables=[\"t\"]"));
+            different.crash();
+            different.halts.clear();
+        }
+    }
+
+    @Test
+    void aMemberThatDoesNotAnswerIsNotCalledEqual() {
+        try (var cluster = cluster(3)) {
+            var leader = cluster.awaitLeader();
+            var down =
+                    cluster.running().filter(node -> node != leader).findFirst().orElseThrow();
+            down.crash();
+
+            var report = verify(leader);
+
+            assertThat(report.state()).isEqualTo(State.INCOMPLETE);
+            assertThat(report.silent()).containsExactly(down.id);
         }
     }
 
@@ -115,6 +146,31 @@ class VerificationTest {
             assertThat(cluster.nodes())
                     .allSatisfy(node -> assertThat(node.halts).isEmpty());
         }
+    }
+
+    /// Waits until every node has the result in its answer, its status and its metric.
+    static void awaitShownEverywhere(StoreCluster cluster, String state, String culprit) {
+        StoreCluster.eventually(() -> assertThat(cluster.nodes()).allSatisfy(node -> {
+            var last = node.store().services().verification().last().map(Report::section);
+            var status = (Diagnostic.Section) node.store().report();
+            assertThat(last).get().asString().contains(state, culprit);
+            assertThat(status.facts().get("verification")).asString().contains(state, culprit);
+            assertThat(node.metrics().samples())
+                    .filteredOn(sample -> sample.metric().name().equals("rqlite_verifications_total")
+                            && sample.metric().label().orElseThrow().value().equals(state))
+                    .singleElement()
+                    .isInstanceOfSatisfying(
+                            Sample.Total.class,
+                            total -> assertThat(total.value()).isPositive());
+        }));
+    }
+
+    private static void lead(StoreCluster cluster, ClusterNode node) {
+        StoreCluster.eventually(() -> {
+            if (!node.leads())
+                cluster.awaitLeader().store().services().cluster().stepDown(Optional.of(node.id), WAIT);
+            assertThat(cluster.awaitLeader()).isSameAs(node);
+        });
     }
 
     private StoreCluster cluster(int size) {

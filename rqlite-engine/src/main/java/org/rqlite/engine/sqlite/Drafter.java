@@ -100,14 +100,23 @@ final class Drafter implements AutoCloseable {
             // the watch knows why
         } catch (SqliteException e) {
             // a statement of our own can meet what a client has done, such as a damaged virtual table
-            if (!stopsForLack(e, watch)) {
+            if (!stopsForLack(e, watch) && !stopsForDamage(e, watch)) {
                 ResultCodes.haltIfBroken(e);
                 watch.stop(new Draft.Stopped("stopped: " + e.getMessage()));
             }
         } catch (BrokenDatabaseException e) {
-            if (!(e.getCause() instanceof SqliteException cause && stopsForLack(cause, watch))) throw e;
+            if (!(e.getCause() instanceof SqliteException cause)) throw e;
+            if (!stopsForLack(cause, watch) && !stopsForDamage(cause, watch)) throw e;
         }
         return watch.endRequest();
+    }
+
+    /// Nothing depends on a draft, so the leader has time to tell the others and to hand over.
+    private boolean stopsForDamage(SqliteException error, DraftWatch watch) {
+        if (!ResultCodes.suggestsDamage(error)) return false;
+        writer.damage().suspect().run();
+        watch.stop(new Draft.Stopped("stopped: " + error.getMessage()));
+        return true;
     }
 
     private static boolean stopsForLack(SqliteException error, DraftWatch watch) {

@@ -13,6 +13,7 @@ import java.time.Duration;
 /// @param mmap whether readers map the file into memory: faster, but an I/O error then ends the process
 /// @param readTimeMax longest a read may hold back a snapshot that was asked for twice
 /// @param longReadAge how long a read runs before it counts as long and no longer holds up others
+/// @param damage is asked when SQLite reports corruption
 public record EngineConfig(
         Path databaseFile,
         int readers,
@@ -20,7 +21,8 @@ public record EngineConfig(
         int valueSizeMax,
         boolean mmap,
         Duration readTimeMax,
-        Duration longReadAge) {
+        Duration longReadAge,
+        DamageCheck damage) {
     /// Checks the bounds.
     public EngineConfig {
         if (readers < 1) throw new IllegalArgumentException("readers must be at least 1: " + readers);
@@ -50,7 +52,24 @@ public record EngineConfig(
             int valueSizeMax,
             boolean mmap,
             Duration readTimeMax) {
-        this(databaseFile, readers, readQueueSizeMax, valueSizeMax, mmap, readTimeMax, Duration.ofMillis(100));
+        this(
+                databaseFile,
+                readers,
+                readQueueSizeMax,
+                valueSizeMax,
+                mmap,
+                readTimeMax,
+                Duration.ofMillis(100),
+                DamageCheck.NONE);
+    }
+
+    /// The same settings with another check for damage.
+    ///
+    /// @param check of the files
+    /// @return the settings
+    public EngineConfig with(DamageCheck check) {
+        return new EngineConfig(
+                databaseFile, readers, readQueueSizeMax, valueSizeMax, mmap, readTimeMax, longReadAge, check);
     }
 
     /// The usual settings: two readers a processor, 1,024 reads waiting, values up to 128 MB, ten

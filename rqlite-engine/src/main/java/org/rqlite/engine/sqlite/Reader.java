@@ -40,21 +40,23 @@ final class Reader implements AutoCloseable {
     private final ScriptCache scripts;
     private final LargeValues largeValues;
     private final int valueSizeMax;
+    private final DamageCheck damage;
     private ReadLimit limit = ReadLimit.NONE; // of the request that runs; written under this object's monitor
     private boolean qualified; // of the request that runs
 
-    private Reader(SqliteConnection connection, ScriptCache scripts, LargeValues largeValues, int valueSizeMax) {
+    private Reader(SqliteConnection connection, ScriptCache scripts, LargeValues largeValues, EngineConfig config) {
         this.connection = connection;
         this.scripts = scripts;
         this.largeValues = largeValues;
-        this.valueSizeMax = valueSizeMax;
+        valueSizeMax = config.valueSizeMax();
+        damage = config.damage();
         limitValuesToHeap();
         statements = new StatementCache(connection);
         connection.onProgress(INTERVAL, () -> limit.reached());
     }
 
     static Reader open(EngineConfig config, ScriptCache scripts, boolean foreignKeys, LargeValues largeValues) {
-        return new Reader(connect(config, foreignKeys), scripts, largeValues, config.valueSizeMax());
+        return new Reader(connect(config, foreignKeys), scripts, largeValues, config);
     }
 
     /// Opens a reader with a small cache, since there may be many of these.
@@ -66,6 +68,7 @@ final class Reader implements AutoCloseable {
             reader.connection.run("PRAGMA cache_size = -2048");
             return reader;
         } catch (SqliteException e) {
+            config.damage().notice(e);
             throw new OverloadedException("cannot open another read connection, try again later: " + e.getMessage());
         }
     }
@@ -199,6 +202,7 @@ final class Reader implements AutoCloseable {
         try {
             run(text, results);
         } catch (SqliteException e) {
+            damage.notice(e);
             var message = String.valueOf(e.getMessage());
             switch (e.primaryCode()) {
                 case ResultCodes.READ_ONLY -> results.failed(e.code(), TextRunner.WRITE_IN_QUERY);
@@ -235,7 +239,10 @@ final class Reader implements AutoCloseable {
                 refuse(statement, results);
                 return;
             }
-            if (statement.features().contains(Feature.CHECKS_INTEGRITY)) reconnectVirtualTables();
+            if (statement.features().contains(Feature.CHECKS_INTEGRITY)) {
+                reconnectVirtualTables();
+                damage.suspect().run(); // the check reports damage as rows, not as an error
+            }
             if (i == last && script.callsAnyOf(MAKE_BLOBS)) stepWithinMemory(statement, values, results);
             else if (i == last) step(statement, values, results);
             else statements.give(statement.text(), compile(statement.text()));

@@ -20,6 +20,8 @@ final class ResultCodes {
 
     private static final int CORRUPT = 11;
     private static final int CANNOT_OPEN = 14;
+    private static final int NOT_A_DATABASE = 26;
+    private static final int READ_FAILED = 266; // SQLITE_IOERR_READ
     // a virtual table, or sqlite_sequence, that a client damaged: alike everywhere
     private static final int CORRUPT_VIRTUAL_TABLE = 267;
     private static final int CORRUPT_SEQUENCE = 523;
@@ -38,10 +40,20 @@ final class ResultCodes {
                 error.code() == CORRUPT_VIRTUAL_TABLE || error.code() == CORRUPT_SEQUENCE
                         ? Optional.empty()
                         : Optional.of(Halt.Reason.CORRUPT);
-            case 26 -> Optional.of(Halt.Reason.CORRUPT);
+            case NOT_A_DATABASE -> Optional.of(Halt.Reason.CORRUPT);
             case 2, 21 -> Optional.of(Halt.Reason.DEFECT);
             default -> Optional.empty();
         };
+    }
+
+    /// Whether a damaged file could be the cause of an error.
+    static boolean suggestsDamage(SqliteException error) {
+        return error.primaryCode() == CORRUPT || error.primaryCode() == NOT_A_DATABASE || error.code() == READ_FAILED;
+    }
+
+    /// Whether SQLite has found a table or an index inconsistent in itself or with another.
+    static boolean isInconsistency(SqliteException error) {
+        return error.primaryCode() == CORRUPT && broken(error).isPresent();
     }
 
     /// Whether there may have been no room for the temporary files of a statement.

@@ -237,7 +237,6 @@ public final class SqliteEngine implements AutoCloseable {
         copying("backup", (reader, limit) -> reader.vacuumInto(file, limit));
     }
 
-    // a reader's trouble is not the writer's: the node goes on
     /// Names of indexes that only this SQLite reads right, see [PlatformIndexes].
     ///
     /// @return sorted; almost always none
@@ -262,6 +261,7 @@ public final class SqliteEngine implements AutoCloseable {
             try {
                 work.run(reader, limit);
             } catch (SqliteException e) {
+                config.damage().notice(e);
                 var stopped = e.primaryCode() == ResultCodes.INTERRUPT;
                 throw new OverloadedException(what + " failed: " + (stopped ? limit.reason() : e.getMessage()));
             }

@@ -35,6 +35,7 @@ final class TextRunner {
     private final ScriptCache scripts;
     private final Predicate<SqlStatement> replaced;
     private @Nullable LoggedRequest request; // that the texts are of
+    private boolean foundSound; // the files were checked during this request
 
     TextRunner(Writer writer, ScriptCache scripts) {
         this(writer, scripts, _ -> false);
@@ -50,6 +51,7 @@ final class TextRunner {
     /// From now on texts are of this request.
     void begin(LoggedRequest of) {
         request = of;
+        foundSound = false;
     }
 
     /// Forgets it: it may be large.
@@ -235,7 +237,25 @@ final class TextRunner {
         if (e.primaryCode() == ResultCodes.INTERRUPT) return StepBudget.usedUp(statement.readOnly());
         if (e.primaryCode() == ResultCodes.FULL && writer.sequenceExhausted()) return new Failed(e.code(), message(e));
         if (ResultCodes.lacksRoom(e) && onlyReads()) return new Failed(e.code(), message(e));
+        if (ResultCodes.isInconsistency(e) && filesAreSound()) return inconsistent(e);
         return failed(e);
+    }
+
+    // once for each request, because it reads the whole database
+    private boolean filesAreSound() {
+        if (!foundSound) foundSound = !writer.damage().isDamaged().getAsBoolean();
+        return foundSound;
+    }
+
+    /// The fault is in the content, so every node meets it. SQLite may have left the statement half done, and refuses
+    /// further writes in this transaction.
+    private Failed inconsistent(SqliteException e) {
+        writer.attempt("ROLLBACK"); // fails if there is no transaction
+        writer.schema().invalidate();
+        writer.statisticsRolledBack();
+        return new Failed(
+                e.code(),
+                message(e) + ": an index does not match its table; see PRAGMA integrity_check and run REINDEX");
     }
 
     /// Whether nothing depends on how the request ends: a read at level `strong` needs room for its sorts, which
@@ -251,8 +271,9 @@ final class TextRunner {
         };
     }
 
-    private static Failed failed(SqliteException e) {
+    private Failed failed(SqliteException e) {
         ResultCodes.haltIfBroken(e);
+        writer.damage().notice(e);
         return new Failed(e.code(), message(e));
     }
 

@@ -39,6 +39,7 @@ final class Writer implements AutoCloseable {
     private static final int CHECKPOINT_TIMEOUT_MILLIS = 250;
 
     private final SqliteConnection connection;
+    private final DamageCheck damage;
     private final StatementCache statements;
     private final StepCounter steps = new StepCounter();
     private final RequestFunctions functions;
@@ -56,7 +57,8 @@ final class Writer implements AutoCloseable {
     private volatile Optional<Applying> applying = Optional.empty(); // read by any thread
     private volatile boolean stopped; // set by any thread
 
-    private Writer(SqliteConnection connection, ConnectionState state) {
+    private Writer(SqliteConnection connection, ConnectionState state, DamageCheck damage) {
+        this.damage = damage;
         this.connection = connection;
         this.state = state;
         statements = new StatementCache(connection);
@@ -90,7 +92,7 @@ final class Writer implements AutoCloseable {
         connection.run("PRAGMA cache_size = -65536");
         connection.run("PRAGMA temp_store = FILE");
         ClientLimits.set(connection, config);
-        var writer = new Writer(connection, state);
+        var writer = new Writer(connection, state, config.damage());
         writer.keepsLike = !state.caseSensitiveLike() && writer.schema.indexesLike();
         for (var pragma : state.pragmas())
             if (!writer.keepsLike || !pragma.contains(LIKE_SETTING)) connection.run(pragma);
@@ -122,6 +124,10 @@ final class Writer implements AutoCloseable {
 
     SchemaFacts schema() {
         return schema;
+    }
+
+    DamageCheck damage() {
+        return damage;
     }
 
     int level() {
@@ -277,6 +283,7 @@ final class Writer implements AutoCloseable {
             return Optional.empty();
         } catch (SqliteException e) {
             ResultCodes.haltIfBroken(e);
+            damage.notice(e);
             return Optional.of(e);
         }
     }

@@ -19,7 +19,14 @@ class EngineConfigTest {
 
         assertThat(EngineConfig.of(FILE))
                 .isEqualTo(new EngineConfig(
-                        FILE, 2 * processors, 1024, 134_217_728, true, Duration.ofMinutes(10), Duration.ofMillis(100)));
+                        FILE,
+                        2 * processors,
+                        1024,
+                        134_217_728,
+                        true,
+                        Duration.ofMinutes(10),
+                        Duration.ofMillis(100),
+                        DamageCheck.NONE));
     }
 
     @ParameterizedTest
@@ -42,7 +49,8 @@ class EngineConfigTest {
     @Test
     void refusesThatEveryReadIsLong() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> new EngineConfig(FILE, 1, 1, 1024, false, Duration.ofSeconds(1), Duration.ZERO))
+                .isThrownBy(() -> new EngineConfig(
+                        FILE, 1, 1, 1024, false, Duration.ofSeconds(1), Duration.ZERO, DamageCheck.NONE))
                 .withMessage("age of a long read must be positive: PT0S");
     }
 

@@ -51,7 +51,14 @@ class LongReadsTest {
     void open() {
         writer = Writer.open(TestEngine.config(folder), TestEngine.PLAIN);
         var config = new EngineConfig(
-                folder.resolve("db.sqlite"), 1, QUEUE, 128 << 20, true, Duration.ofMinutes(1), Duration.ofMillis(40));
+                folder.resolve("db.sqlite"),
+                1,
+                QUEUE,
+                128 << 20,
+                true,
+                Duration.ofMinutes(1),
+                Duration.ofMillis(40),
+                DamageCheck.NONE);
         pool = ReaderPool.start(config, new ScriptCache(), false);
     }
 

@@ -227,7 +227,14 @@ class ReaderPoolPropertyTest {
     private ReaderPool pool(int readers, int queue) {
         var neverLong = Duration.ofHours(1);
         var config = new EngineConfig(
-                folder.resolve("db.sqlite"), readers, queue, 128 << 20, true, Duration.ofMillis(50), neverLong);
+                folder.resolve("db.sqlite"),
+                readers,
+                queue,
+                128 << 20,
+                true,
+                Duration.ofMillis(50),
+                neverLong,
+                DamageCheck.NONE);
         return ReaderPool.start(config, new ScriptCache(), false);
     }
 

@@ -45,7 +45,14 @@ final class TestEngine implements AutoCloseable {
     /// Opens one whose two readers stay taken however long their reads run.
     static TestEngine withoutLongReads(Path folder) {
         var config = new EngineConfig(
-                folder.resolve("db.sqlite"), 2, 16, 128 << 20, true, Duration.ofMillis(50), Duration.ofHours(1));
+                folder.resolve("db.sqlite"),
+                2,
+                16,
+                128 << 20,
+                true,
+                Duration.ofMillis(50),
+                Duration.ofHours(1),
+                DamageCheck.NONE);
         var opened = new TestEngine(SqliteEngine.open(config, PLAIN, 512));
         opened.engine.raise(EntryCodec.VERSION);
         return opened;

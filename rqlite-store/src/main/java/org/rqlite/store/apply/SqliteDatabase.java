@@ -6,7 +6,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.rqlite.api.Bytes;
+import org.rqlite.api.Halt;
 import org.rqlite.engine.log.ConnectionState;
 import org.rqlite.engine.log.Entry;
 import org.rqlite.engine.log.LoggedRequest;
@@ -16,7 +18,9 @@ import org.rqlite.engine.log.ReplicatedRecord;
 import org.rqlite.engine.log.RequestResult;
 import org.rqlite.engine.log.TermIndex;
 import org.rqlite.engine.sqlite.Applying;
+import org.rqlite.engine.sqlite.BrokenDatabaseException;
 import org.rqlite.engine.sqlite.Checkpoint;
+import org.rqlite.engine.sqlite.DamageCheck;
 import org.rqlite.engine.sqlite.EngineConfig;
 import org.rqlite.engine.sqlite.SqliteEngine;
 import org.rqlite.store.disk.DatabaseFolder;
@@ -40,6 +44,25 @@ public final class SqliteDatabase implements AppliedDatabase {
         this.checks = checks;
     }
 
+    /// Opens the engine of a node on its recovered main file.
+    ///
+    /// @throws BrokenDatabaseException if the file cannot be used; the next start verifies it first
+    public static SqliteEngine open(EngineConfig config, ConnectionState state, DatabaseFolder folder) {
+        var damage = folder.damage();
+        var checked = config.with(new DamageCheck(damage::suspect, damage::isPresent));
+        return doubting(folder, () -> SqliteEngine.open(checked, state));
+    }
+
+    /// Otherwise each start could meet the same damaged page before its check in the background has ended.
+    private static <T> T doubting(DatabaseFolder folder, Supplier<T> work) {
+        try {
+            return work.get();
+        } catch (BrokenDatabaseException e) {
+            if (e.reason() == Halt.Reason.CORRUPT) folder.damage().checkAtNextStart();
+            throw e;
+        }
+    }
+
     /// Moves the WAL beside a database file, such as that of an interrupted snapshot, into the file.
     public static void finishCheckpoint(Path databaseFile) throws IOException {
         try (var engine = SqliteEngine.open(EngineConfig.of(databaseFile), ConnectionState.founding(false))) {
@@ -51,7 +74,7 @@ public final class SqliteDatabase implements AppliedDatabase {
 
     @Override
     public List<RequestResult> apply(List<LoggedRequest> requests) {
-        return engine.apply(requests);
+        return doubting(folder, () -> engine.apply(requests));
     }
 
     @Override

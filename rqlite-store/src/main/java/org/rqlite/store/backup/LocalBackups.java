@@ -25,6 +25,7 @@ import org.rqlite.store.apply.DatabaseCounters;
 import org.rqlite.store.disk.DatabaseFolder;
 import org.rqlite.store.disk.DatabaseHeader;
 import org.rqlite.store.disk.HeldSnapshot;
+import org.rqlite.store.disk.PassingSum;
 import org.rqlite.store.raft.RaftNode;
 import org.rqlite.store.read.ReadLevels;
 
@@ -121,12 +122,18 @@ public final class LocalBackups implements Backups {
         return DatabaseFolder.temporary(data).resolve("backup-" + names.incrementAndGet());
     }
 
-    private static void mainFile(Backup backup, BackupSink sink, Holding main) throws IOException {
+    private void mainFile(Backup backup, BackupSink sink, Holding main) throws IOException {
         try (var held = main.take()) {
             var piece = ByteBuffer.allocate(PIECE_BYTES);
+            var sum = new PassingSum();
             for (var at = 0L; at < held.bytes(); at += piece.limit()) {
                 piece.clear().limit((int) Math.min(PIECE_BYTES, held.bytes() - at));
                 held.fill(at, piece);
+                sum.add(piece);
+                if (at + piece.limit() == held.bytes() && sum.value() != held.sum()) {
+                    folder.damage().suspect();
+                    throw new IOException("the database file of this node is damaged; ask another node, or try again");
+                }
                 if (at == 0 && backup.form() == Form.ROLLBACK_FILE) {
                     // all that tells the two apart, once the log is folded into the file
                     piece.put(DatabaseHeader.VERSIONS_OFFSET, DatabaseHeader.ROLLBACK)

@@ -9,6 +9,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.UUID;
 import org.rqlite.engine.log.ConnectionState;
 import org.rqlite.engine.log.ReplicatedRecord;
+import org.rqlite.engine.sqlite.DamageCheck;
 import org.rqlite.engine.sqlite.EngineConfig;
 import org.rqlite.engine.sqlite.SqliteEngine;
 import org.rqlite.store.apply.Applied;
@@ -54,7 +55,7 @@ public record WholeCopy(Path scratch, DatabaseFolder folder, SqliteEngine engine
     /// @param start what the copy holds
     public static SqliteEngine open(DatabaseFolder folder, Applied start) {
         var state = start.record().map(ReplicatedRecord::connection).orElse(ConnectionState.founding(false));
-        var engine = SqliteEngine.open(EngineConfig.of(folder.databaseFile()), state);
+        var engine = SqliteEngine.open(EngineConfig.of(folder.databaseFile()).with(DamageCheck.VERIFIED), state);
         try {
             engine.raise(start.record().map(ReplicatedRecord::featureLevel).orElse(1));
             return engine;

@@ -24,6 +24,7 @@ public final class DatabaseFolder {
     private final MarkerFiles markers;
     private final SnapshotHold hold;
     private final DifferingDatabase differing;
+    private final DatabaseDamage damage;
     private final OutsideReaders outsiders;
     private volatile MainFileReader reader; // of the main file that SQLite has open, or will have
     private MainFile main;
@@ -33,6 +34,7 @@ public final class DatabaseFolder {
         this.folder = folder;
         this.faults = faults;
         this.markers = new MarkerFiles(folder);
+        this.damage = new DatabaseDamage(this, markers);
         this.differing = new DifferingDatabase(folder);
         this.reader = new MainFileReader(databaseFile());
         this.hold = new SnapshotHold(() -> reader, System::nanoTime);
@@ -206,6 +208,17 @@ public final class DatabaseFolder {
         markers.delete(Kind.INTENT);
         faults.reached(Step.SNAPSHOT_DONE);
         return Optional.of(clean);
+    }
+
+    /// Checks the files while the node runs.
+    ///
+    /// @return for the whole life of the folder
+    public DatabaseDamage damage() {
+        return damage;
+    }
+
+    MainFile main() {
+        return main;
     }
 
     /// Keeps snapshots away from the main file while it is copied.

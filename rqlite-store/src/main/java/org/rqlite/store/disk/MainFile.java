@@ -73,6 +73,18 @@ final class MainFile {
         return after;
     }
 
+    /// Reads the file and compares it with its sum, except for the pages that an unfinished checkpoint may have
+    /// written.
+    boolean isSound() throws IOException {
+        var difference = PageSum.of(file, () -> false) - sum;
+        var page = ByteBuffer.allocate(PageSum.pageBytes(file));
+        for (var old : before.entrySet()) {
+            var length = PageSum.fill(file, page, (old.getKey() - 1) * page.capacity());
+            difference += old.getValue() - PageSum.of(old.getKey(), page, 0, length);
+        }
+        return difference == 0;
+    }
+
     /// A checkpoint has finished.
     void checkpointed(long newSum) {
         sum = newSum;

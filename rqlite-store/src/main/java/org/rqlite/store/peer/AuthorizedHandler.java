@@ -110,6 +110,8 @@ record AuthorizedHandler(PeerHandler node, Authorizer authorizer, Caller caller,
                     Question.ReadIndex _,
                     Question.Room _,
                     Question.Piece _,
+                    Question.Ended _,
+                    Question.LastResult _,
                     Question.Differs _ -> Set.of();
         };
     }

@@ -38,7 +38,9 @@ final class MessageCodec {
     private static final int DIFFERS = 14;
     private static final int RUNNING = 15;
     private static final int CANCEL = 16;
-    private static final int LOG = 20;
+    private static final int ENDED = 17;
+    private static final int LAST_RESULT = 18;
+    private static final int LOG = 19;
 
     // answers
     private static final int META_IS = 1;
@@ -54,7 +56,7 @@ final class MessageCodec {
     private static final int VERIFIED = 11;
     private static final int RUNNING_ARE = 12;
     private static final int CANCELLED = 13;
-    private static final int LOG_IS = 20;
+    private static final int LOG_IS = 14;
 
     private MessageCodec() {}
 
@@ -76,6 +78,8 @@ final class MessageCodec {
                     out.putRun(right.toArray());
                     out.putText(source);
                 });
+            case Question.Ended(var report) -> message(ENDED, out -> VerificationCodec.put(out, report));
+            case Question.LastResult _ -> message(LAST_RESULT, _ -> {});
             case Question.Running _ -> message(RUNNING, _ -> {});
             case Question.Cancel(var id) -> message(CANCEL, out -> out.putText(id));
             case Question.Found(var step) -> message(FOUND, out -> FoundingCodec.put(out, step));
@@ -107,6 +111,8 @@ final class MessageCodec {
             case REMOVE -> new Question.Remove(in.getText());
             case STEP_DOWN -> new Question.StepDown(in.getFlag() ? Optional.of(in.getText()) : Optional.empty());
             case CONSENT -> new Question.Consent(in.getSigned(), in.getFlag());
+            case ENDED -> new Question.Ended(VerificationCodec.getReport(in));
+            case LAST_RESULT -> new Question.LastResult();
             case RUNNING -> new Question.Running();
             case CANCEL -> new Question.Cancel(in.getText());
             case LOG -> new Question.Log();

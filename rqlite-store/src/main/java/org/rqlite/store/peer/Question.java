@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.rqlite.api.Bytes;
+import org.rqlite.api.Verification;
 import org.rqlite.store.founding.FoundingMessage;
 
 /// What one node asks another, the [Greeting] apart.
@@ -75,6 +76,16 @@ public sealed interface Question {
     /// @param right hash of what the majority holds there
     /// @param source node-to-node address of a node that holds it
     record Differs(long index, Bytes right, String source) implements OfVerification {}
+
+    /// This is how a verification has ended. Answered by [Answer.Done]. Known from feature level 4.
+    ///
+    /// @param report of the leader, or of a node that has found its own file damaged
+    record Ended(Verification.Report report) implements OfVerification {}
+
+    /// What is the last result that you know? Answered by [Answer.Verified], or by [Answer.Done] if there is none.
+    /// Known
+    /// from feature level 4.
+    record LastResult() implements OfVerification {}
 
     /// What concerns running requests. Known from feature level 4.
     sealed interface OfRunning extends Question {}

@@ -62,6 +62,7 @@ final class VerificationCodec {
             out.putText(one.last());
             putTexts(out, one.nodes());
         }
+        if (!report.damaged().isEmpty()) putTexts(out, report.damaged()); // from feature level 4; ends the message
     }
 
     static Report getReport(ByteReader in) {
@@ -77,7 +78,15 @@ final class VerificationCodec {
         for (var i = 0; i < count; i++) {
             differences.add(new Difference(in.getText(), in.getText(), in.getText(), getTexts(in)));
         }
-        return new Report(STATES.get(state), began, took, rows, bytes, silent, differences);
+        return new Report(
+                STATES.get(state),
+                began,
+                took,
+                rows,
+                bytes,
+                silent,
+                differences,
+                in.left() > 0 ? getTexts(in) : List.of());
     }
 
     private static void putTexts(ByteWriter out, List<String> texts) {

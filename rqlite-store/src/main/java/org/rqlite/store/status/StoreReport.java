@@ -40,7 +40,7 @@ public record StoreReport(
     /// Builds the section.
     ///
     /// @param backup when the last backup of this node ended
-    /// @param verification the last verification that this node led
+    /// @param verification the last verification that this node knows of
     public Diagnostic.Section section(Optional<Instant> backup, Optional<Verification.Report> verification) {
         var applied = node.applied();
         var view = node.view();

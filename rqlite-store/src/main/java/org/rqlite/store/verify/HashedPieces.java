@@ -21,6 +21,7 @@ public final class HashedPieces implements ContentCheck {
 
     private final BooleanSupplier serving;
     private volatile boolean caughtUp;
+    private volatile BooleanSupplier filesAreSound = () -> true;
     private final Map<Long, CompletableFuture<Optional<ContentPiece>>> pieces =
             new LinkedHashMap<>(); // guarded by this
 
@@ -30,21 +31,18 @@ public final class HashedPieces implements ContentCheck {
     }
 
     /// Notices that this node has caught up; called now and then, as it may have no leader when a piece is wanted.
-    void look() {
+    ///
+    /// @param check of the files, without which damage in an index would be missed
+    void look(BooleanSupplier check) {
+        filesAreSound = check;
         if (!caughtUp) caughtUp = serving.getAsBoolean();
     }
 
     @Override
     public void begin(TermIndex at, Position from, Supplier<ContentRead> now) {
-        look();
+        look(filesAreSound);
         if (!caughtUp) return;
-        ContentRead read;
-        try {
-            read = now.get();
-        } catch (RuntimeException e) { // no reason to stop applying
-            LOG.log(Level.WARNING, "the database cannot be read to compare it: " + e.getMessage());
-            return;
-        }
+        var read = open(now);
         var piece = new CompletableFuture<Optional<ContentPiece>>();
         synchronized (this) {
             pieces.put(at.index(), piece);
@@ -53,12 +51,29 @@ public final class HashedPieces implements ContentCheck {
         }
         // a native step would pin a virtual one's carrier
         var _ = Thread.ofPlatform().name("verify").daemon().start(() -> {
-            try (read) {
-                piece.complete(read.piece(from));
+            try {
+                var hashed = read.flatMap(begun -> hash(begun, from));
+                var needsCheck = hashed.isEmpty() || from.equals(Position.START);
+                if (!needsCheck || filesAreSound.getAsBoolean()) piece.complete(hashed);
             } finally {
                 piece.complete(Optional.empty());
             }
         });
+    }
+
+    private static Optional<ContentRead> open(Supplier<ContentRead> now) {
+        try {
+            return Optional.of(now.get());
+        } catch (RuntimeException e) { // no reason to stop applying
+            LOG.log(Level.WARNING, "the database cannot be read to compare it: " + e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<ContentPiece> hash(ContentRead read, Position from) {
+        try (read) {
+            return read.piece(from);
+        }
     }
 
     /// The piece that an entry asked for.

@@ -8,13 +8,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 import org.rqlite.api.DatabaseException;
 import org.rqlite.api.Verification.Difference;
 import org.rqlite.api.Verification.Report;
@@ -26,7 +27,7 @@ import org.rqlite.engine.sqlite.ContentPiece;
 import org.rqlite.store.raft.RaftNode;
 import org.rqlite.store.wait.Polling;
 
-/// One comparison of all databases, piece by piece, led by this node. One thread.
+/// One comparison of all databases, piece by piece, led by this node. One thread runs it.
 final class Round {
     private static final Duration ENTRY_MAX = Duration.ofMinutes(1);
     private static final Duration PIECE_MAX = Duration.ofMinutes(5);
@@ -37,7 +38,8 @@ final class Round {
     private final HashedPieces own;
     private final String self;
     private final Others others;
-    private final Consumer<Report> progress;
+    private final Set<String> damaged = new ConcurrentSkipListSet<>(); // any thread adds
+    private volatile Report progress;
     private final Instant began = Instant.now();
     private final long beganNanos = System.nanoTime();
     private final TreeSet<String> silent = new TreeSet<>();
@@ -59,42 +61,71 @@ final class Round {
         Optional<Found> ask(Member member, long index);
     }
 
-    /// Told of nodes that differ from a majority.
-    @FunctionalInterface
-    interface Healing {
-        void heal(long index, ContentPiece right, List<String> differing, Map<String, ContentPiece> pieces);
-    }
+    /// Nodes that differ from a majority at an entry.
+    ///
+    /// @param right what the majority holds
+    /// @param agreeing the nodes that hold it
+    record Finding(long index, ContentPiece right, List<String> differing, List<String> agreeing) {}
 
-    Round(RaftNode raft, HashedPieces own, String self, Others others, Consumer<Report> progress) {
+    /// How a round has ended.
+    ///
+    /// @param finding of the last piece; it is acted on once all members have the report
+    record End(Report report, Optional<Finding> finding) {}
+
+    Round(RaftNode raft, HashedPieces own, String self, Others others) {
         this.raft = raft;
         this.own = own;
         this.self = self;
         this.others = others;
-        this.progress = progress;
-        progress.accept(report(State.RUNNING));
+        progress = report(State.RUNNING);
+    }
+
+    /// How far it has come. Any thread.
+    Report progress() {
+        return progress;
+    }
+
+    /// Notes nodes that have found their files damaged. Any thread.
+    void damaged(List<String> nodes) {
+        damaged.addAll(nodes);
     }
 
     /// Compares all. Blocks, for minutes with a large database.
-    Report run(Healing healing) {
-        @Nullable Position from = Position.START;
-        while (from != null) {
+    ///
+    /// @param healing told of followers that differ while there are further pieces to compare
+    End run(Consumer<Finding> healing) {
+        var from = Position.START;
+        while (true) {
             var index = begin(from);
             var pieces = index.isEmpty() ? Map.<String, ContentPiece>of() : gather(index.get());
             var mine = pieces.get(self);
-            if (mine == null) return ended(State.BROKEN_OFF);
+            if (mine == null) return new End(report(outcome(State.BROKEN_OFF)), Optional.empty());
             var verdict = Verdict.of(pieces, raft.members().voters(), self);
             note(verdict);
-            if (verdict.right().isPresent() && !verdict.differing().isEmpty()) {
-                healing.heal(index.get(), verdict.right().get(), verdict.differing(), pieces);
-                // whoever is healed has another database now, all of it
-                if (verdict.differing().contains(self)) return ended(State.DIFFERENT);
-            }
             rows += mine.rows();
             bytes += mine.bytes();
-            progress.accept(report(State.RUNNING));
-            from = mine.next().orElse(null);
+            var finding = finding(index.get(), verdict, pieces);
+            var leaderDiffers = finding.isPresent() && verdict.differing().contains(self);
+            if (leaderDiffers || mine.next().isEmpty())
+                return new End(report(outcome(silent.isEmpty() ? State.EQUAL : State.INCOMPLETE)), finding);
+            finding.ifPresent(healing);
+            progress = report(State.RUNNING);
+            from = mine.next().get();
         }
-        return ended(outcome);
+    }
+
+    private static Optional<Finding> finding(long index, Verdict verdict, Map<String, ContentPiece> pieces) {
+        if (verdict.differing().isEmpty()) return Optional.empty();
+        var agreeing = pieces.keySet().stream()
+                .filter(node -> !verdict.differing().contains(node))
+                .toList();
+        return verdict.right().map(right -> new Finding(index, right, verdict.differing(), agreeing));
+    }
+
+    /// What was found counts even if the round has not seen everything.
+    private State outcome(State ifNothingWasFound) {
+        if (outcome != State.EQUAL) return outcome;
+        return damaged.isEmpty() ? ifNothingWasFound : State.DAMAGED;
     }
 
     private void note(Verdict verdict) {
@@ -150,14 +181,8 @@ final class Round {
         return pieces;
     }
 
-    private Report ended(State state) {
-        var report = report(state);
-        progress.accept(report);
-        return report;
-    }
-
     private Report report(State state) {
         var took = Duration.ofNanos(System.nanoTime() - beganNanos);
-        return new Report(state, began, took, rows, bytes, List.copyOf(silent), differences);
+        return new Report(state, began, took, rows, bytes, List.copyOf(silent), differences, List.copyOf(damaged));
     }
 }

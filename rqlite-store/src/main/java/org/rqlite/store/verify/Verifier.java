@@ -4,9 +4,9 @@ package org.rqlite.store.verify;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
@@ -17,7 +17,6 @@ import org.rqlite.api.OverloadedException;
 import org.rqlite.api.RefusedException;
 import org.rqlite.api.Verification;
 import org.rqlite.engine.log.ReplicatedRecord.Member;
-import org.rqlite.engine.sqlite.ContentPiece;
 import org.rqlite.store.disk.DatabaseFolder;
 import org.rqlite.store.membership.AddressBook;
 import org.rqlite.store.membership.ClusterMembership;
@@ -29,21 +28,22 @@ import org.rqlite.store.peer.Question;
 import org.rqlite.store.raft.RaftNode;
 import org.rqlite.store.wait.Polling;
 
-/// Compares the databases of all members while this node leads, and ends this node if its own is the one that differs.
+/// Compares the databases of all members while this node leads, and ends this node if its own differs or is damaged.
 public final class Verifier implements Verification {
     private static final System.Logger LOG = System.getLogger(Verifier.class.getName());
     private static final int LEVEL = 3; // that knows the entry
     private static final Duration QUESTION_MAX = Duration.ofSeconds(5);
     private static final Duration EVIDENCE_MAX = Duration.ofSeconds(10);
     private static final Duration HAND_OVER_MAX = Duration.ofSeconds(10);
+    private static final Duration LAST_ANSWERS = Duration.ofMillis(500); // to clients that wait for the result here
     private static final Duration POLL = Duration.ofMillis(100);
 
     private final Parts parts;
     private final RaftNode raft;
     private final String self;
     private final Schedule schedule;
-    private final AtomicReference<Optional<Report>> last = new AtomicReference<>(Optional.empty());
-    private final AtomicBoolean running = new AtomicBoolean();
+    private final Results results;
+    private final AtomicReference<Optional<Round>> running = new AtomicReference<>(Optional.empty());
     private final AtomicBoolean ending = new AtomicBoolean();
 
     /// What it works with.
@@ -55,6 +55,7 @@ public final class Verifier implements Verification {
     /// @param client asks them
     /// @param pieces of this node
     /// @param folder of this node's database
+    /// @param damage checks the files of that database
     /// @param counters of rounds
     /// @param halt ends this node
     public record Parts(
@@ -65,6 +66,7 @@ public final class Verifier implements Verification {
             PeerClient client,
             HashedPieces pieces,
             DatabaseFolder folder,
+            DamageWatch damage,
             VerifyCounters counters,
             Halt halt) {}
 
@@ -74,13 +76,14 @@ public final class Verifier implements Verification {
         this.raft = parts.raft();
         this.self = parts.self().id();
         this.schedule = new Schedule(interval);
+        this.results = new Results(parts);
     }
 
-    /// The last round that this node has led.
+    /// The round that this node leads, or else the last result that it knows.
     ///
-    /// @return empty if there was none since it has started
-    public Optional<Report> led() {
-        return last.get();
+    /// @return empty if there is neither
+    public Optional<Report> known() {
+        return running.get().map(Round::progress).or(results::last);
     }
 
     @Override
@@ -97,32 +100,30 @@ public final class Verifier implements Verification {
                 && System.nanoTime() - end < 0
                 && !Thread.currentThread().isInterrupted()) {
             Polling.until(() -> false, POLL);
-            report = here ? last.get().orElse(report) : follow(report);
+            report = here ? known().orElse(report) : follow(report);
         }
         return report;
     }
 
     /// The same round some time later.
     private Report follow(Report before) {
+        var told = results.last().filter(result -> result.began().equals(before.began()));
+        if (told.isPresent()) return told.get();
         try {
             var now = ask(false);
             if (now.isPresent() && !now.get().began().isBefore(before.began())) return now.get();
         } catch (DatabaseException _) { // between two leaders
             return before;
         }
-        return new Report(
-                State.BROKEN_OFF,
-                before.began(),
-                before.took(),
-                before.rows(),
-                before.bytes(),
-                before.silent(),
-                before.differences());
+        return before.with(State.BROKEN_OFF);
     }
 
-    /// Begins a round if one is due and this node leads. Called often, by one thread.
+    /// Begins a round if one is due and this node leads, and a check of the files if one is wanted. Called often, by
+    /// one thread.
     public void look() {
-        parts.pieces().look();
+        parts.pieces().look(this::filesAreSound);
+        parts.damage().look(this::damaged);
+        results.look();
         var record = raft.applied().record();
         if (record.isEmpty() || !schedule.isDue(record.get(), System.nanoTime())) return;
         if (raft.isReadyLeader() && record.get().featureLevel() >= LEVEL) begin();
@@ -136,7 +137,19 @@ public final class Verifier implements Verification {
         return switch (question) {
             case Question.Verify(var anew) -> {
                 if (!raft.isReadyLeader()) yield new Answer.NotLeader(Optional.empty());
-                yield here(anew).<Answer>map(Answer.Verified::new).orElseGet(Answer.Done::new);
+                yield here(anew)
+                        .map(results::forMembers)
+                        .<Answer>map(Answer.Verified::new)
+                        .orElseGet(Answer.Done::new);
+            }
+            case Question.LastResult _ ->
+                results.last().<Answer>map(Answer.Verified::new).orElseGet(Answer.Done::new);
+            case Question.Ended(var report) -> {
+                running.get().ifPresent(round -> round.damaged(report.damaged()));
+                results.learn(report);
+                // or a new leader would at once replace the result by that of a round of its own
+                if (report.rows() > 0 || report.state() == State.EQUAL) schedule.begun(System.nanoTime());
+                yield new Answer.Done();
             }
             case Question.Piece(var index) -> {
                 if (raft.applied().at().index() < index) yield new Answer.Done();
@@ -147,7 +160,7 @@ public final class Verifier implements Verification {
             case Question.Differs(var index, var right, var source) -> {
                 var own = parts.pieces().piece(index).getNow(Optional.empty());
                 if (own.isEmpty() || own.get().hash().equals(right)) yield new Answer.Refused("it does not");
-                var _ = Thread.ofVirtual().name("differs").start(() -> end(index, source));
+                var _ = Thread.ofVirtual().name("differs").start(() -> differs(index, source));
                 yield new Answer.Done();
             }
         };
@@ -176,37 +189,29 @@ public final class Verifier implements Verification {
         if (level < LEVEL)
             throw new OverloadedException(
                     "a member runs an earlier release that cannot compare databases: upgrade all nodes");
-        if (anew) begin();
-        return last.get();
+        return anew ? Optional.of(begin()) : known();
     }
 
-    private void begin() {
-        if (!running.compareAndSet(false, true)) return;
-        var round = new Round(raft, parts.pieces(), self, this::pieceOf, report -> last.set(Optional.of(report)));
+    /// Begins a round unless one is under way.
+    ///
+    /// @return how that round stands
+    private Report begin() {
+        var round = new Round(raft, parts.pieces(), self, this::pieceOf);
+        var other = running.getAndUpdate(now -> now.or(() -> Optional.of(round)));
+        if (other.isPresent()) return other.get().progress();
+        var begun = round.progress();
         schedule.begun(System.nanoTime());
         var _ = Thread.ofVirtual().name("verify-round").start(() -> {
+            Round.End end;
             try {
-                end(round.run(this::heal));
+                end = round.run(this::heal);
+                results.publish(end.report());
             } finally {
-                running.set(false);
+                running.set(Optional.empty());
             }
+            end.finding().ifPresent(this::heal);
         });
-    }
-
-    private void end(Report report) {
-        parts.counters().ended(report.state());
-        var level = report.state() == State.EQUAL ? Level.INFO : Level.ERROR;
-        LOG.log(
-                level,
-                () ->
-                        "compared the databases of all members state=%s rows=%d bytes=%d seconds=%.1f silent=%s differences=%s"
-                                .formatted(
-                                        report.state(),
-                                        report.rows(),
-                                        report.bytes(),
-                                        report.took().toMillis() / 1000.0,
-                                        report.silent(),
-                                        report.differences()));
+        return begun;
     }
 
     /// Asks a member for its piece.
@@ -228,25 +233,21 @@ public final class Verifier implements Verification {
     }
 
     /// Ends the nodes that differ; they fetch the database of one that does not.
-    private void heal(long index, ContentPiece right, List<String> differing, Map<String, ContentPiece> pieces) {
+    private void heal(Round.Finding finding) {
         var members = new HashMap<String, String>();
         raft.applied().members().stream()
                 .forEach(member ->
                         members.put(member.id(), parts.book().current(member).raftAddress()));
-        if (differing.contains(self)) {
-            var source = pieces.entrySet().stream()
-                    .filter(piece -> piece.getValue().equals(right))
-                    .map(piece -> members.getOrDefault(piece.getKey(), ""))
-                    .findFirst();
-            handOver();
-            end(index, source.orElse(""));
+        if (finding.differing().contains(self)) {
+            differs(finding.index(), members.getOrDefault(finding.agreeing().getFirst(), ""));
             return;
         }
         var _ = raft.takeSnapshot(EVIDENCE_MAX); // so that what they fetch holds the very rows that were compared
         var source = parts.self().member().raftAddress();
-        for (var node : differing) {
+        for (var node : finding.differing()) {
             try {
-                var question = new Question.Differs(index, right.hash(), source);
+                var question =
+                        new Question.Differs(finding.index(), finding.right().hash(), source);
                 var _ = parts.client().ask(members.getOrDefault(node, ""), question, QUESTION_MAX);
             } catch (PeerException e) {
                 LOG.log(
@@ -256,21 +257,14 @@ public final class Verifier implements Verification {
         }
     }
 
-    private void handOver() {
-        try {
-            parts.membership().stepDown(Optional.empty(), HAND_OVER_MAX);
-        } catch (DatabaseException e) {
-            LOG.log(
-                    Level.WARNING,
-                    "this leader's database differs, and the transfer of leadership failed: " + e.getMessage());
-        }
-    }
-
-    /// This node's database is not to be used any more.
-    private void end(long index, String source) {
+    /// Ends this node, whose database differs from those of the majority.
+    private void differs(long index, String source) {
         if (!ending.compareAndSet(false, true)) return;
+        withdraw();
         var _ = raft.takeSnapshot(EVIDENCE_MAX); // the difference may be in the WAL alone, which a restart throws away
+        var tables = results.tablesOf(self);
         var message = "the database of this node differs from those of the majority at entry " + index
+                + (tables.isEmpty() ? "" : " tables=" + tables)
                 + ": the next start sets it aside and fetches another";
         var cause = new IllegalStateException(message);
         try {
@@ -279,5 +273,38 @@ public final class Verifier implements Verification {
             cause.addSuppressed(e);
         }
         parts.halt().halt(Halt.Reason.DIFFERENT, message, cause);
+    }
+
+    private boolean filesAreSound() {
+        var finding = parts.damage().check();
+        finding.ifPresent(this::damaged);
+        return finding.isEmpty();
+    }
+
+    /// Tells all members that a file of this node is damaged, and then ends this node in the background.
+    private void damaged(String finding) {
+        if (!ending.compareAndSet(false, true)) return;
+        var nodes = List.of(self);
+        running.get().ifPresent(round -> round.damaged(nodes));
+        results.publish(new Report(State.DAMAGED, Instant.now(), Duration.ZERO, 0, 0, List.of(), List.of(), nodes));
+        var _ = Thread.ofVirtual().name("damaged").start(() -> {
+            withdraw();
+            parts.folder().damage().checkAtNextStart();
+            var message = finding + ": the next start rebuilds the database from the log or fetches it from another"
+                    + " member; check this node's disk";
+            parts.halt().halt(Halt.Reason.CORRUPT, message, new IOException(message));
+        });
+    }
+
+    /// Hands leadership over, and lets clients that wait for the result have it.
+    private void withdraw() {
+        try {
+            if (raft.isReadyLeader() && raft.members().voters().size() > 1)
+                parts.membership().stepDown(Optional.empty(), HAND_OVER_MAX);
+        } catch (DatabaseException e) {
+            LOG.log(Level.WARNING, "this leader must exit, and the transfer of leadership failed: " + e.getMessage());
+        }
+        Polling.until(() -> running.get().isEmpty(), QUESTION_MAX);
+        Polling.until(() -> false, LAST_ANSWERS);
     }
 }

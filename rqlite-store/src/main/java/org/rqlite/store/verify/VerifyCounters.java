@@ -9,7 +9,7 @@ import org.rqlite.api.metrics.Counter;
 import org.rqlite.api.metrics.Metric;
 import org.rqlite.api.metrics.Metrics;
 
-/// Counts the rounds that this node has led. Any thread.
+/// Counts the results of verifications that this node has learned. Any thread.
 public final class VerifyCounters {
     private final Map<State, Counter> rounds = new EnumMap<>(State.class);
 
@@ -19,7 +19,7 @@ public final class VerifyCounters {
     public VerifyCounters(Metrics metrics) {
         var metric = Metric.of(
                 "rqlite_verifications_total",
-                "Comparisons of all members' databases that this node has led to their end.");
+                "Results of verifications of the databases, whichever node has led them.");
         for (var state : State.values()) {
             if (state == State.RUNNING) continue;
             rounds.put(

@@ -174,6 +174,7 @@ final class PeerRequestHandler implements PeerHandler {
         var now = open;
         if (now == null) throw new IOException("store not open");
         if (!now.folder().hold().isPresent()) now.raft().takeSnapshot(FIRST_SNAPSHOT); // of a young cluster
+        now.folder().damage().suspect(); // the receiver would refuse a damaged file again and again
         return now.folder().hold().take();
     }
 

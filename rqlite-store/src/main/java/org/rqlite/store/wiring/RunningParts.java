@@ -22,6 +22,7 @@ import org.rqlite.store.request.LeaderSearch;
 import org.rqlite.store.request.RequestRegistry;
 import org.rqlite.store.request.SlowLog;
 import org.rqlite.store.room.SortGuard;
+import org.rqlite.store.verify.DamageWatch;
 import org.rqlite.store.verify.Verifier;
 import org.rqlite.store.verify.VerifyCounters;
 
@@ -135,6 +136,7 @@ record RunningParts(
                         consensus.client(),
                         consensus.pieces(),
                         parts.folder(),
+                        new DamageWatch(parts.folder(), parts.engine().drafts()),
                         new VerifyCounters(around.metrics()),
                         around.halt()),
                 config.verifyInterval());

@@ -64,7 +64,7 @@ record StorageParts(FolderLock lock, Self self, DatabaseFolder folder, Applied r
                     .record()
                     .map(record -> record.connection())
                     .orElse(ConnectionState.founding(config.foreignKeys()));
-            var engine = SqliteEngine.open(engineConfig(config, folder), state);
+            var engine = SqliteDatabase.open(engineConfig(config, folder), state, folder);
             recovered.record().ifPresent(record -> engine.raise(record.featureLevel()));
             if (recovered.at().index() >= 0) folder.checkInBackground(around.halt());
             return new StorageParts(lock, self(config, node, engine.sqliteVersion()), folder, recovered, engine);

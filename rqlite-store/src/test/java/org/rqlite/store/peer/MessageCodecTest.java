@@ -71,6 +71,10 @@ class MessageCodecTest {
         assertThat(MessageCodec.answer(MessageCodec.encode(REPORT))).isEqualTo(REPORT);
         var differs = new Question.Differs(300, HASH, "");
         assertThat(MessageCodec.question(MessageCodec.encode(differs))).isEqualTo(differs);
+        var ended = new Question.Ended(new Verification.Report(
+                Verification.State.DAMAGED, Instant.EPOCH, Duration.ZERO, 0, 0, List.of(), List.of(), List.of("n2")));
+        for (var question : List.of(ended, new Question.LastResult()))
+            assertThat(MessageCodec.question(MessageCodec.encode(question))).isEqualTo(question);
     }
 
     @Test
