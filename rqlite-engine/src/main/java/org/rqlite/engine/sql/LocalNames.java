@@ -7,8 +7,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /// Finds the names of *local tables* in SQL text. SQLite fills such a table from the connection or the file of one
-/// node,
-/// so its rows differ from node to node.
+/// node, so its rows differ from node to node.
 public final class LocalNames {
     /// The table, and the module, that show how a node has stored its database.
     public static final String PAGES = "dbstat";

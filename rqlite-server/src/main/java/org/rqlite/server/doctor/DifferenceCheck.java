@@ -29,21 +29,36 @@ record DifferenceCheck(CommandLine line, ApiClient client) implements Check {
         var told = api.flatMap(
                 address -> ApiVisit.verification(client, (client.isHttps() ? "https://" : "http://") + address));
         if (told.isEmpty()) return List.of(); // it does not run, or knows no leader
-        if (!told.get().text("state").orElse("").equals("undecided")) {
-            return List.of(Finding.ok(name(), "no difference between nodes needs manual repair"));
-        }
-        return told.get().values("differences").stream().map(this::finding).toList();
+        var report = told.get();
+        return switch (report.text("state").orElse("")) {
+            case "undecided" ->
+                report.values("differences").stream().map(this::finding).toList();
+            case "damaged" ->
+                List.of(Finding.warning(
+                        name(),
+                        "the database file was damaged on " + nodes(report, "damaged"),
+                        "start that node again if it has exited, and check its disk"));
+            case "incomplete" ->
+                List.of(Finding.warning(
+                        name(),
+                        "the database was not compared on " + nodes(report, "silent"),
+                        "once all nodes are running, verify again with POST /debug/verify"));
+            default -> List.of(Finding.ok(name(), "no difference between nodes needs manual repair"));
+        };
     }
 
-    private Finding finding(JsonDocument difference) {
-        var nodes = difference.values("nodes").stream()
+    private static String nodes(JsonDocument document, String name) {
+        return document.values(name).stream()
                 .flatMap(node -> node.text().stream())
                 .map(JsonDocument::quoted)
                 .collect(Collectors.joining(","));
+    }
+
+    private Finding finding(JsonDocument difference) {
         var text = "table %s differs on %s, between the keys %s and %s"
                 .formatted(
                         shown(difference, "table", ""),
-                        nodes,
+                        nodes(difference, "nodes"),
                         shown(difference, "after", "the beginning"),
                         shown(difference, "last", "the end"));
         return Finding.error(name(), text, CURE);

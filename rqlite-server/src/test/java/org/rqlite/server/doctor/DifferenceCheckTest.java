@@ -25,6 +25,17 @@ class DifferenceCheckTest {
     }
 
     @Test
+    void warnsOfDamagedNodesAndOfThoseThatWereNotCompared() throws IOException {
+        for (var answer : List.of(
+                "{\"state\":\"damaged\",\"damaged\":[\"2\"]}", "{\"state\":\"incomplete\",\"silent\":[\"2\"]}")) {
+            assertThat(look(answer)).singleElement().satisfies(finding -> {
+                assertThat(finding.severity()).isEqualTo(Severity.WARNING);
+                assertThat(finding.text()).endsWith(" on \"2\"");
+            });
+        }
+    }
+
+    @Test
     void isContentWithNodesThatAreTheSameOrHealThemselves() throws IOException {
         for (var state : List.of("equal", "different", "never")) {
             assertThat(look("{\"state\":\"" + state + "\"}"))

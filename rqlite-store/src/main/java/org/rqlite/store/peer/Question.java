@@ -83,8 +83,7 @@ public sealed interface Question {
     record Ended(Verification.Report report) implements OfVerification {}
 
     /// What is the last result that you know? Answered by [Answer.Verified], or by [Answer.Done] if there is none.
-    /// Known
-    /// from feature level 4.
+    /// Known from feature level 4.
     record LastResult() implements OfVerification {}
 
     /// What concerns running requests. Known from feature level 4.
