@@ -160,7 +160,7 @@ class ClusterMistakesIT {
     void differingForeignKeys() {
         three.get(1)
                 .launchWith("-fk", "-join", founder.raft())
-                .awaitLog("the cluster has -fk=false, node 2 is started with -fk=true: start it with -fk=false");
+                .awaitLog("the cluster has -fk=false, node 2 is started with -fk=true: ");
     }
 
     @Test

@@ -11,7 +11,7 @@ import java.util.Optional;
 /// @param dataFolder holds everything that the node keeps; made if it is missing
 /// @param identity who the node is
 /// @param addresses where it listens and where others find it
-/// @param foreignKeys the flag `-fk`: SQLite's foreign key checks; fixed when the cluster is founded (S4)
+/// @param foreignKeys the flag `-fk`: SQLite's foreign key checks; in force once all voters have it (S4)
 /// @param forming how it gets into a cluster
 /// @param ending what it does for the cluster before it closes
 /// @param raft times of the consensus layer

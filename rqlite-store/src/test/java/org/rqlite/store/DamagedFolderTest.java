@@ -204,7 +204,7 @@ class DamagedFolderTest {
     @Test
     void aCheckupFindsALostDatabaseAndAWrongFlag() throws IOException {
         assertThat(checkup().start(false)).isEmpty();
-        assertThat(checkup().start(true)).singleElement().asString().contains("isFatal=true", "with -fk=false");
+        assertThat(checkup().start(true)).singleElement().asString().contains("isFatal=false", "with -fk=false");
 
         rot(data.resolve("db/db.sqlite"));
         assertThat(checkup().start(false)).as("the log rebuilds it").isEmpty();

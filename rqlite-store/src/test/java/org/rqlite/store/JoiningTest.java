@@ -237,14 +237,22 @@ class JoiningTest {
     }
 
     @Test
-    void s4AnotherFkIsRefusedByName() {
-        var other = cluster.add();
-        other.configured = config -> config.withForeignKeys(true);
-        other.open();
+    void s4ForeignKeysAreSwitchedOnceAllVotersRunWithTheFlag() {
+        cluster.awaitLeader().execute("CREATE TABLE p(id INTEGER PRIMARY KEY)", "CREATE TABLE c(p REFERENCES p)");
 
-        assertThat(other.store().formation().join(cluster.node(1).address(), WAIT))
-                .isEqualTo(new Formation.JoinOutcome.Refused(
-                        "the cluster has -fk=false, node n4 is started with -fk=true: start it with -fk=false"));
+        for (var node : cluster.nodes()) {
+            StoreCluster.eventually(
+                    () -> assertThat(cluster.awaitLeader().execute("REPLACE INTO c(rowid, p) VALUES(1, 7)"))
+                            .noneMatch(line -> line.startsWith("failed")));
+            node.close();
+            node.configured = config -> config.withForeignKeys(true);
+            node.boot(cluster.addresses()).awaitBoot();
+        }
+
+        cluster.awaitEverywhere("PRAGMA foreign_keys", "row 1");
+        StoreCluster.eventually(() -> assertThat(cluster.awaitLeader().execute("INSERT INTO c VALUES(8)"))
+                .contains("failed FOREIGN KEY constraint failed"));
+        cluster.awaitEverywhere("SELECT p FROM c", "row 7");
     }
 
     @Test

@@ -81,15 +81,35 @@ class StoreRestartTest {
     }
 
     @Test
-    void s4AnotherFkThanAtFoundingIsRefusedByName() {
-        TestNode.started(folder).close();
+    void s4ARestartWithAnotherFkSwitchesForeignKeysBeforeTheFirstWrite() {
+        try (var node = TestNode.started(folder)) {
+            node.execute("CREATE TABLE p(id INTEGER PRIMARY KEY)", "CREATE TABLE c(p REFERENCES p)");
+            node.execute("INSERT INTO c VALUES(1)");
+
+            node.configured = config -> config.withForeignKeys(true);
+            node.restart();
+            assertThat(node.execute("INSERT INTO c VALUES(2)")).contains("failed FOREIGN KEY constraint failed");
+            assertThat(node.query("PRAGMA foreign_keys")).endsWith("row 1");
+
+            node.configured = config -> config;
+            node.restart();
+            node.execute("INSERT INTO c VALUES(3)");
+            assertThat(node.query("SELECT group_concat(p) FROM c")).endsWith("row 1,3");
+        }
+    }
+
+    @Test
+    void s4AReplayGoesByTheLogAndNotByTheFlag() throws IOException {
         var node = new TestNode(folder);
         node.configured = config -> config.withForeignKeys(true);
+        node.start().execute("CREATE TABLE p(id INTEGER PRIMARY KEY)", "CREATE TABLE c(p REFERENCES p)");
+        node.execute("INSERT INTO c VALUES(1)");
+        node.close();
+        delete(folder.resolve("db"));
 
-        assertThatThrownBy(node::start)
-                .isInstanceOf(StoreException.class)
-                .hasMessageStartingWith("the cluster was founded with -fk=false, this node is started with -fk=true");
-        TestNode.started(folder).close(); // the lock is free, the data as before
+        try (var again = TestNode.started(folder)) {
+            assertThat(again.query("SELECT count(*) FROM c")).endsWith("row 0");
+        }
     }
 
     @Test

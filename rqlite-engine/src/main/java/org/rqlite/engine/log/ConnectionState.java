@@ -29,6 +29,14 @@ public record ConnectionState(
         return id == lastInsertId ? this : new ConnectionState(foreignKeys, recursiveTriggers, caseSensitiveLike, id);
     }
 
+    /// The same settings with foreign keys on or off.
+    ///
+    /// @param on `PRAGMA foreign_keys`
+    /// @return a changed copy
+    public ConnectionState withForeignKeys(boolean on) {
+        return new ConnectionState(on, recursiveTriggers, caseSensitiveLike, lastInsertId);
+    }
+
     /// The state in which a cluster is founded.
     ///
     /// @param foreignKeys the flag `-fk`

@@ -84,4 +84,12 @@ public sealed interface Entry {
             if (level < 1) throw new IllegalArgumentException("feature level must be at least 1: " + level);
         }
     }
+
+    /// All voters have been restarted with another flag `-fk` (S4).
+    ///
+    /// @param on whether foreign keys are enforced from here on
+    record ForeignKeysSet(boolean on) implements RecordChange {
+        /// The feature level that knows this entry.
+        public static final int LEVEL = 4;
+    }
 }

@@ -28,6 +28,7 @@ public final class EntryCodec {
     /// | 4 | full-text indexes write their pending terms before the schema is read anew |
     /// | 4 | virtual tables forget what was rolled back, and see changes to their shadow tables |
     /// | 4 | no write reads a table that differs from node to node, however it is hidden |
+    /// | 4 | an entry that switches foreign keys; a column named `dbstat` |
     public static final int VERSION = 4;
 
     private static final int FIRST = 1; // of all kinds of entries that there are
@@ -41,6 +42,7 @@ public final class EntryCodec {
     private static final int LEVEL_RAISED = 7;
     private static final int LOAD = 8;
     private static final int CHECK = 9;
+    private static final int FOREIGN_KEYS_SET = 10;
 
     private EntryCodec() {}
 
@@ -86,6 +88,7 @@ public final class EntryCodec {
                 out.putUuid(removed.incarnation());
                 yield out.toArray();
             }
+            case Entry.ForeignKeysSet(var on) -> foreignKeys(on);
             case Entry.LevelRaised raised -> {
                 var out = start(LEVEL_RAISED, 8);
                 out.putVar(raised.level());
@@ -148,6 +151,7 @@ public final class EntryCodec {
             case MEMBER_ANNOUNCED -> new Entry.MemberAnnounced(RecordCodec.getMember(in));
             case MEMBER_REMOVED -> new Entry.MemberRemoved(in.getText(), in.getUuid());
             case LEVEL_RAISED -> decodeLevel(in);
+            case FOREIGN_KEYS_SET -> new Entry.ForeignKeysSet(in.getFlag());
             case CHECK -> new Entry.Check(getPosition(in));
             case LOAD -> new Entry.Load(in.getUuid(), in.getVar(), in.getLong());
             default -> throw new EntryFormatException("no kind of entry in version " + version + ": " + kind);
@@ -165,7 +169,7 @@ public final class EntryCodec {
     public static Optional<Entry.RecordChange> decodeRecordChange(ByteBuffer bytes) {
         if (bytes.remaining() < 2) return Optional.empty();
         return switch (bytes.get(bytes.position() + 1)) {
-            case FOUNDED, MEMBER_ANNOUNCED, MEMBER_REMOVED, LEVEL_RAISED ->
+            case FOUNDED, MEMBER_ANNOUNCED, MEMBER_REMOVED, LEVEL_RAISED, FOREIGN_KEYS_SET ->
                 Optional.of((Entry.RecordChange) decode(bytes));
             default -> Optional.empty();
         };
@@ -190,6 +194,12 @@ public final class EntryCodec {
         if (written.size() != 1) throw new EntryFormatException("no position");
         var key = written.getFirst().parameters().stream().map(Parameter::value).toList();
         return new Position(written.getFirst().sql(), key);
+    }
+
+    private static byte[] foreignKeys(boolean on) {
+        var out = start(FOREIGN_KEYS_SET, 8);
+        out.putFlag(on);
+        return out.toArray();
     }
 
     private static byte[] chunk(Entry.Chunk chunk) {

@@ -43,7 +43,7 @@ public final class RecordCodec {
         var keepsId = record.featureLevel() >= WITH_LAST_INSERT_ID;
         out.put(keepsId ? WITH_LAST_INSERT_ID : 1);
         out.putUuid(record.clusterId());
-        out.putFlag(record.foreignKeysAtFounding());
+        out.putFlag(record.foreignKeysFlag());
         out.putVar(record.featureLevel());
         out.putFlag(record.connection().foreignKeys());
         out.putFlag(record.connection().recursiveTriggers());
@@ -65,7 +65,7 @@ public final class RecordCodec {
         if (version > VERSION) throw new UnknownEntryException("record", version, VERSION);
         if (version == 0) throw new EntryFormatException("record without version");
         var clusterId = in.getUuid();
-        var foreignKeysAtFounding = in.getFlag();
+        var foreignKeysFlag = in.getFlag();
         var featureLevel = in.getSmall();
         var connection = new ConnectionState(in.getFlag(), in.getFlag(), in.getFlag());
         if (version >= WITH_LAST_INSERT_ID) connection = connection.withLastInsertId(in.getLong());
@@ -77,7 +77,7 @@ public final class RecordCodec {
                 ? Optional.of(new Upload(in.getUuid(), in.getSmall(), in.getSmall()))
                 : Optional.<Upload>empty();
         return new ReplicatedRecord(
-                clusterId, foreignKeysAtFounding, featureLevel, connection, lastTimeMillis, members, upload);
+                clusterId, foreignKeysFlag, featureLevel, connection, lastTimeMillis, members, upload);
     }
 
     /// Writes one member.

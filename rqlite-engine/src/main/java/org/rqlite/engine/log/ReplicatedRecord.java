@@ -12,8 +12,7 @@ import java.util.stream.Stream;
 /// Changed by log commands only; kept beside the database in the markers, never inside it.
 ///
 /// @param clusterId fixed at founding (S2)
-/// @param foreignKeysAtFounding the flag `-fk` with which the cluster was founded; a node with another is
-///     refused
+/// @param foreignKeysFlag the flag `-fk` that all voters had last; a loaded database begins with it
 /// @param featureLevel lowest level that all members know (S5)
 /// @param connection settings of the writer's connection
 /// @param lastTimeMillis time of the last request applied (S9)
@@ -21,7 +20,7 @@ import java.util.stream.Stream;
 /// @param upload the chunked request under way, if any (S8)
 public record ReplicatedRecord(
         UUID clusterId,
-        boolean foreignKeysAtFounding,
+        boolean foreignKeysFlag,
         int featureLevel,
         ConnectionState connection,
         long lastTimeMillis,
@@ -46,10 +45,13 @@ public record ReplicatedRecord(
                 withMembers(members.stream()
                         .filter(member ->
                                 !member.id().equals(id) || !member.incarnation().equals(incarnation)));
+            case Entry.ForeignKeysSet(var on) ->
+                new ReplicatedRecord(
+                        clusterId, on, featureLevel, connection.withForeignKeys(on), lastTimeMillis, members, upload);
             case Entry.LevelRaised(var level) ->
                 new ReplicatedRecord(
                         clusterId,
-                        foreignKeysAtFounding,
+                        foreignKeysFlag,
                         Math.max(level, featureLevel),
                         connection,
                         lastTimeMillis,
@@ -61,7 +63,7 @@ public record ReplicatedRecord(
     private ReplicatedRecord withMembers(Stream<Member> others) {
         return new ReplicatedRecord(
                 clusterId,
-                foreignKeysAtFounding,
+                foreignKeysFlag,
                 featureLevel,
                 connection,
                 lastTimeMillis,

@@ -14,7 +14,7 @@ record Connections(Writer writer, ReaderPool readers, EngineReport report, Group
     static Connections open(EngineConfig config, ScriptCache scripts, ConnectionState state, int groupRequestsMax) {
         var writer = Writer.open(config, state);
         var report = new EngineReport(Reader.connect(config, state.foreignKeys()), config.databaseFile());
-        var readers = ReaderPool.start(config, scripts, state.foreignKeys());
+        var readers = ReaderPool.start(config, scripts, () -> writer.state().foreignKeys());
         return new Connections(writer, readers, report, new GroupApplier(writer, scripts, groupRequestsMax));
     }
 

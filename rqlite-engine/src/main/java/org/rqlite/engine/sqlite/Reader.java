@@ -6,6 +6,7 @@ import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.rqlite.api.BackupSink;
 import org.rqlite.api.Column;
@@ -41,11 +42,13 @@ final class Reader implements AutoCloseable {
     private final LargeValues largeValues;
     private final int valueSizeMax;
     private final DamageCheck damage;
+    private final BooleanSupplier foreignKeys; // the writer's setting
     private ReadLimit limit = ReadLimit.NONE; // of the request that runs; written under this object's monitor
     private boolean qualified; // of the request that runs
 
-    private Reader(SqliteConnection connection, ScriptCache scripts, LargeValues largeValues, EngineConfig config) {
-        this.connection = connection;
+    private Reader(EngineConfig config, ScriptCache scripts, BooleanSupplier foreignKeys, LargeValues largeValues) {
+        connection = connect(config, foreignKeys.getAsBoolean());
+        this.foreignKeys = foreignKeys;
         this.scripts = scripts;
         this.largeValues = largeValues;
         valueSizeMax = config.valueSizeMax();
@@ -55,14 +58,15 @@ final class Reader implements AutoCloseable {
         connection.onProgress(INTERVAL, () -> limit.reached());
     }
 
-    static Reader open(EngineConfig config, ScriptCache scripts, boolean foreignKeys, LargeValues largeValues) {
-        return new Reader(connect(config, foreignKeys), scripts, largeValues, config);
+    static Reader open(EngineConfig config, ScriptCache scripts, BooleanSupplier foreignKeys, LargeValues largeValues) {
+        return new Reader(config, scripts, foreignKeys, largeValues);
     }
 
     /// Opens a reader with a small cache, since there may be many of these.
     ///
     /// @throws OverloadedException if that fails, for example for lack of file descriptors
-    static Reader openExtra(EngineConfig config, ScriptCache scripts, boolean foreignKeys, LargeValues largeValues) {
+    static Reader openExtra(
+            EngineConfig config, ScriptCache scripts, BooleanSupplier foreignKeys, LargeValues largeValues) {
         try {
             var reader = open(config, scripts, foreignKeys, largeValues);
             reader.connection.run("PRAGMA cache_size = -2048");
@@ -73,13 +77,17 @@ final class Reader implements AutoCloseable {
         }
     }
 
+    private static void setForeignKeys(SqliteConnection connection, boolean on) {
+        connection.run("PRAGMA foreign_keys = " + (on ? "ON" : "OFF"));
+    }
+
     /// Opens the file that a writer holds open, unable to change anything.
     static SqliteConnection connect(EngineConfig config, boolean foreignKeys) {
         var connection = LowLevelSqlite.readOnly(config.databaseFile());
         connection.run("PRAGMA query_only = ON");
         connection.busyTimeoutMillis(5000);
         connection.run("PRAGMA synchronous = OFF");
-        connection.run("PRAGMA foreign_keys = " + (foreignKeys ? "ON" : "OFF"));
+        setForeignKeys(connection, foreignKeys);
         connection.run("PRAGMA cache_size = -16384");
         connection.run("PRAGMA mmap_size = " + (config.mmap() ? 268_435_456 : 0));
         connection.run("PRAGMA temp_store = FILE");
@@ -239,6 +247,11 @@ final class Reader implements AutoCloseable {
                 refuse(statement, results);
                 return;
             }
+            if (statement
+                    .pragma()
+                    .filter(pragma -> pragma.name().equals("foreign_keys"))
+                    .isPresent())
+                setForeignKeys(connection, foreignKeys.getAsBoolean()); // whoever asks means the writes
             if (statement.features().contains(Feature.CHECKS_INTEGRITY)) {
                 reconnectVirtualTables();
                 damage.suspect().run(); // the check reports damage as rows, not as an error

@@ -13,6 +13,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.rqlite.api.OverloadedException;
@@ -33,7 +34,7 @@ final class ReaderPool implements AutoCloseable {
 
     private final EngineConfig config;
     private final ScriptCache scripts;
-    private final boolean foreignKeys;
+    private final BooleanSupplier foreignKeys; // the writer's setting
     private final long longNanos;
     private final MemoryGuard memory; // the watchdog's thread only
     private final LargeValues largeValues = new LargeValues(Runtime.getRuntime().maxMemory());
@@ -50,7 +51,7 @@ final class ReaderPool implements AutoCloseable {
     private long newestFirstUntilNanos = System.nanoTime();
     private boolean closed;
 
-    private ReaderPool(EngineConfig config, ScriptCache scripts, boolean foreignKeys, MemoryGuard memory) {
+    private ReaderPool(EngineConfig config, ScriptCache scripts, BooleanSupplier foreignKeys, MemoryGuard memory) {
         this.config = config;
         this.scripts = scripts;
         this.foreignKeys = foreignKeys;
@@ -58,11 +59,11 @@ final class ReaderPool implements AutoCloseable {
         longNanos = config.longReadAge().toNanos();
     }
 
-    static ReaderPool start(EngineConfig config, ScriptCache scripts, boolean foreignKeys) {
+    static ReaderPool start(EngineConfig config, ScriptCache scripts, BooleanSupplier foreignKeys) {
         return start(config, scripts, foreignKeys, new MemoryGuard(MemoryGauge::nativeBytes, MemoryGauge::growthMax));
     }
 
-    static ReaderPool start(EngineConfig config, ScriptCache scripts, boolean foreignKeys, MemoryGuard memory) {
+    static ReaderPool start(EngineConfig config, ScriptCache scripts, BooleanSupplier foreignKeys, MemoryGuard memory) {
         var pool = new ReaderPool(config, scripts, foreignKeys, memory);
         for (var i = 0; i < config.readers(); i++) {
             pool.workers.add(pool.new Worker(Reader.open(config, scripts, foreignKeys, pool.largeValues)));
@@ -100,7 +101,7 @@ final class ReaderPool implements AutoCloseable {
 
     /// Whether the connections were opened with foreign keys on.
     boolean foreignKeys() {
-        return foreignKeys;
+        return foreignKeys.getAsBoolean();
     }
 
     /// What a reader is to do, unless the limit is reached before its end.

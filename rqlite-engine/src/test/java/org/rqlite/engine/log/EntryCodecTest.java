@@ -72,9 +72,9 @@ class EntryCodecTest {
 
     @Test
     void aKindThatVersionOneDoesNotKnowIsDamage() {
-        assertThatThrownBy(() -> decode(new byte[] {1, 10}))
+        assertThatThrownBy(() -> decode(new byte[] {1, 99}))
                 .isInstanceOf(EntryFormatException.class)
-                .hasMessage("no kind of entry in version 1: 10");
+                .hasMessage("no kind of entry in version 1: 99");
     }
 
     @Test

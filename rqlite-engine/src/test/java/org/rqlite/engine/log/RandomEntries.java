@@ -24,7 +24,7 @@ final class RandomEntries {
     }
 
     Entry next() {
-        return switch (random.nextInt(9)) {
+        return switch (random.nextInt(10)) {
             case 0 -> new Entry.Abort(uuid());
             case 1 -> new Entry.Founded(record());
             case 2 -> new Entry.MemberAnnounced(member());
@@ -36,6 +36,7 @@ final class RandomEntries {
             case 5 -> new Entry.LevelRaised(random.nextInt(1, 1000));
             case 6 -> new Entry.Load(uuid(), random.nextLong(1L << 40), random.nextLong());
             case 7 -> new Entry.Check(position());
+            case 8 -> new Entry.ForeignKeysSet(random.nextBoolean());
             default -> batch();
         };
     }

@@ -59,7 +59,7 @@ class LongReadsTest {
                 Duration.ofMinutes(1),
                 Duration.ofMillis(40),
                 DamageCheck.NONE);
-        pool = ReaderPool.start(config, new ScriptCache(), false);
+        pool = ReaderPool.start(config, new ScriptCache(), () -> false);
     }
 
     @AfterEach

@@ -64,7 +64,7 @@ class ReadMemoryTest {
                     return now;
                 },
                 () -> 64 * MB);
-        try (var pool = ReaderPool.start(TestEngine.config(folder), new ScriptCache(), false, guard)) {
+        try (var pool = ReaderPool.start(TestEngine.config(folder), new ScriptCache(), () -> false, guard)) {
             var before = MemoryGauge.nativeBytes();
             var sink = new RecordingSink();
 
@@ -79,7 +79,8 @@ class ReadMemoryTest {
 
     @Test
     void aRowOfManyHugeValuesFailsBeforeItIsComputed() {
-        try (var reader = Reader.open(TestEngine.config(folder), new ScriptCache(), false, new LargeValues(600 * MB))) {
+        try (var reader =
+                Reader.open(TestEngine.config(folder), new ScriptCache(), () -> false, new LargeValues(600 * MB))) {
             var sink = new RecordingSink();
 
             reader.read(request("SELECT " + "zeroblob(30000000), ".repeat(39) + "1"), ReadLimit.NONE, sink);
@@ -96,7 +97,8 @@ class ReadMemoryTest {
 
     @Test
     void aValueThatTheHeapCannotHoldFailsItsStatement() {
-        try (var reader = Reader.open(TestEngine.config(folder), new ScriptCache(), false, new LargeValues(6 * MB))) {
+        try (var reader =
+                Reader.open(TestEngine.config(folder), new ScriptCache(), () -> false, new LargeValues(6 * MB))) {
             var sink = new RecordingSink();
 
             reader.read(request("SELECT zeroblob(3000000)"), ReadLimit.NONE, sink);
@@ -114,7 +116,7 @@ class ReadMemoryTest {
     @Test
     void largeValuesOfAllReadsShareAQuarterOfTheHeap() {
         var values = new LargeValues(40 * MB);
-        try (var reader = Reader.open(TestEngine.config(folder), new ScriptCache(), false, values)) {
+        try (var reader = Reader.open(TestEngine.config(folder), new ScriptCache(), () -> false, values)) {
             values.hold(5 * MB, 0); // another read's
             var row = "zeroblob(2000000), zeroblob(2000000)";
 

@@ -235,7 +235,7 @@ class ReaderPoolPropertyTest {
                 Duration.ofMillis(50),
                 neverLong,
                 DamageCheck.NONE);
-        return ReaderPool.start(config, new ScriptCache(), false);
+        return ReaderPool.start(config, new ScriptCache(), () -> false);
     }
 
     private static List<StatementResult> read(ReaderPool pool, String sql, Duration limit) {

@@ -88,7 +88,7 @@ final class FlagTable {
                             "fk",
                             BOOL,
                             "false",
-                            "Enforce foreign key constraints; the setting is fixed when the cluster is created"),
+                            "Enforce foreign key constraints; a change takes effect once all voters run with it"),
                     Flag.built(
                             "db-max-ro-conns",
                             INT,

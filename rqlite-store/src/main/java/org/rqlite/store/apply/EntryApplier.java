@@ -10,6 +10,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.rqlite.api.Request;
+import org.rqlite.api.Statement;
 import org.rqlite.engine.log.ConnectionState;
 import org.rqlite.engine.log.Entry;
 import org.rqlite.engine.log.EntryCodec;
@@ -233,13 +235,19 @@ public final class EntryApplier {
             // of two foundings by the same node the first counts
             case Entry.Founded(var founding) -> {
                 if (group.record.isPresent()) return;
-                group.record = Optional.of(founded(founding));
+                group.record = Optional.of(founding);
+                setForeignKeys(founding.connection().foreignKeys());
                 database.raise(founding.featureLevel());
             }
             case Entry.LevelRaised raised -> {
                 group.run(); // by the rules before it
                 group.record = Optional.of(group.founded().after(raised));
                 database.raise(group.founded().featureLevel());
+            }
+            case Entry.ForeignKeysSet set -> {
+                group.run(); // by the setting before it
+                group.record = Optional.of(group.founded().after(set));
+                setForeignKeys(set.on());
             }
             case Entry.RecordChange change ->
                 group.record = Optional.of(group.founded().after(change));
@@ -270,7 +278,7 @@ public final class EntryApplier {
 
     /// The record of a connection that was just opened.
     private static ReplicatedRecord fresh(ReplicatedRecord r) {
-        return with(r, ConnectionState.founding(r.foreignKeysAtFounding()), r.lastTimeMillis(), r.upload());
+        return with(r, ConnectionState.founding(r.foreignKeysFlag()), r.lastTimeMillis(), r.upload());
     }
 
     private ReplicatedRecord piece(TermIndex at, Entry.Chunk chunk, Group group) throws IOException {
@@ -318,12 +326,14 @@ public final class EntryApplier {
         return with(r, database.connectionState(), requests.getLast().timeMillis(), r.upload());
     }
 
-    /// The founding counts only on a connection as it says: under other settings this node would apply the same
-    /// entries to another effect (S4).
-    private ReplicatedRecord founded(ReplicatedRecord founding) {
-        if (database.connectionState().foreignKeys() == founding.connection().foreignKeys()) return founding;
-        throw new IllegalStateException("the cluster was founded with -fk=%s: start this node with that"
-                .formatted(founding.foreignKeysAtFounding()));
+    /// The log alone decides the setting, never this node's flag (S4).
+    private void setForeignKeys(boolean on) {
+        if (database.connectionState().foreignKeys() == on) return;
+        var pragma = List.of(Statement.of("PRAGMA foreign_keys = " + (on ? "ON" : "OFF")));
+        var _ = database.apply(List.of(
+                new LoggedRequest(Request.Kind.EXECUTE, pragma, false, 0, 0, Long.MAX_VALUE, Optional.empty())));
+        if (database.connectionState().foreignKeys() != on)
+            throw new IllegalStateException("foreign keys cannot be switched to " + on);
     }
 
     private static ReplicatedRecord founded(Optional<ReplicatedRecord> record) {
@@ -337,12 +347,6 @@ public final class EntryApplier {
     private static ReplicatedRecord with(
             ReplicatedRecord r, ConnectionState connection, long timeMillis, Optional<ReplicatedRecord.Upload> upload) {
         return new ReplicatedRecord(
-                r.clusterId(),
-                r.foreignKeysAtFounding(),
-                r.featureLevel(),
-                connection,
-                timeMillis,
-                r.members(),
-                upload);
+                r.clusterId(), r.foreignKeysFlag(), r.featureLevel(), connection, timeMillis, r.members(), upload);
     }
 }

@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.UUID;
-import org.rqlite.engine.log.ReplicatedRecord;
 import org.rqlite.store.disk.DataFolderException;
 import org.rqlite.store.disk.LogFolder;
 import org.rqlite.store.disk.LogTail;
@@ -85,17 +84,5 @@ public record FolderChecks(Path data) {
                         .formatted(
                                 data.resolve("raft").resolve(group.toString()),
                                 own.map(id -> "in " + id).orElse("in none")));
-    }
-
-    /// Compares the flag `-fk` with what the cluster was founded with (S4).
-    ///
-    /// @return fault and cure
-    public static Optional<String> foreignKeys(ReplicatedRecord record, boolean flag) {
-        var founded = record.foreignKeysAtFounding();
-        if (founded == flag) return Optional.empty();
-        return Optional.of(
-                ("the cluster was founded with -fk=%s, this node is started with -fk=%s: start it with -fk=%s, or change"
-                                + " foreign keys on all nodes by PRAGMA foreign_keys")
-                        .formatted(founded, flag, founded));
     }
 }

@@ -92,7 +92,12 @@ public record Checkup(Path dataFolder, String nodeId, String address, PeerSecuri
             var fault = "the cluster is at feature level %d, but this version supports only level %d";
             return Optional.of(new Problem(true, fault.formatted(record.featureLevel(), EntryCodec.VERSION), NEWER));
         }
-        return FolderChecks.foreignKeys(record, foreignKeys).map(fault -> new Problem(true, fault, ""));
+        if (record.foreignKeysFlag() == foreignKeys) return Optional.empty();
+        return Optional.of(new Problem(
+                false,
+                "the cluster has -fk=%s, but this node has -fk=%s".formatted(!foreignKeys, foreignKeys),
+                "the cluster takes the new setting once all voters run with it; if you do not want that, start with -fk="
+                        + !foreignKeys));
     }
 
     /// The other voters that do not answer with the data directories that they had.

@@ -104,6 +104,7 @@ public final class LogListing {
             case Entry.MemberAnnounced(var member) ->
                 other(at, "cluster", "node " + member.id() + " is at " + member.raftAddress());
             case Entry.MemberRemoved removed -> other(at, "cluster", "node " + removed.id() + " is removed");
+            case Entry.ForeignKeysSet(var on) -> other(at, "cluster", "-fk=" + on);
             case Entry.LevelRaised(var level) -> other(at, "cluster", "feature level " + level);
         };
     }

@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.function.Supplier;
 import org.rqlite.engine.log.ReplicatedRecord;
@@ -125,15 +124,13 @@ public final class AddressBook {
         return members.size() == 1 ? Optional.of(members.getFirst()) : Optional.empty();
     }
 
-    /// The highest version of log entries that a member knows (S5).
+    /// How a member presented itself last, with its feature level (S5) and its flags.
     ///
     /// @param recorded as the record has it
-    /// @return empty if it never spoke to this node
-    synchronized OptionalInt levelOf(Member recorded) {
-        var latest = heard.get(identity(recorded));
-        return latest == null || latest.greeting().isEmpty()
-                ? OptionalInt.empty()
-                : OptionalInt.of(latest.greeting().get().featureLevel());
+    /// @return empty if it has not spoken to this node since it was started
+    synchronized Optional<Greeting> greetingOf(Member recorded) {
+        return Optional.ofNullable(heard.get(identity(recorded)))
+                .flatMap(latest -> latest.greeting().filter(said -> said.starts() == latest.starts()));
     }
 
     /// What this node can tell others (S3).

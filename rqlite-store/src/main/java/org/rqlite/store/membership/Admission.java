@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import org.rqlite.engine.log.Entry;
 import org.rqlite.engine.log.ReplicatedRecord;
 import org.rqlite.engine.log.ReplicatedRecord.Member;
 import org.rqlite.store.peer.Answer;
@@ -159,7 +160,8 @@ final class Admission {
                     "the cluster is at feature level %d, but node %s supports only level %d: upgrade that node"
                             .formatted(record.featureLevel(), from.member().id(), from.featureLevel()));
         }
-        return callers.misfit(from, record.foreignKeysAtFounding());
+        var mayDiffer = record.featureLevel() >= Entry.ForeignKeysSet.LEVEL; // it changes node by node
+        return callers.misfit(from, mayDiffer ? from.foreignKeys() : record.foreignKeysFlag());
     }
 
     private Answer notLeader() {

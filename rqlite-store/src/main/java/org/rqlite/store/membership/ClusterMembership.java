@@ -178,11 +178,16 @@ public final class ClusterMembership implements Formation, AutoCloseable {
         if (!awaitRecord()) throw new LeaderNotFoundException();
     }
 
-    /// Waits until the founding of this node's cluster is applied, so that its settings are known.
+    /// Waits until the cluster of which this node is the only voter has its settings, this node's `-fk` among them.
     ///
     /// @return false if that takes longer than ten seconds
     public boolean awaitRecord() {
-        return Polling.until(() -> raft.applied().record().isPresent(), FOUNDING_TIMEOUT);
+        return Polling.until(
+                () -> raft.applied()
+                        .record()
+                        .filter(record -> record.foreignKeysFlag() == self.foreignKeys())
+                        .isPresent(),
+                FOUNDING_TIMEOUT);
     }
 
     @Override
@@ -319,6 +324,7 @@ public final class ClusterMembership implements Formation, AutoCloseable {
         watch.look(raft);
         members.look(raft.members());
         lost.look();
+        membership.warnOfForeignKeys(raft);
         membership.tend(raft);
     }
 

@@ -13,11 +13,12 @@ import org.rqlite.engine.log.EntryCodec;
 import org.rqlite.engine.log.ReplicatedRecord;
 import org.rqlite.engine.log.ReplicatedRecord.Member;
 import org.rqlite.store.founding.Candidate;
+import org.rqlite.store.peer.Greeting;
 import org.rqlite.store.raft.Members;
 import org.rqlite.store.raft.RaftNode;
 
 /// Keeps the members in the replicated record true (A3, S3-S5), on the leader: the founding of a new cluster, new
-/// addresses, members that left, the feature level. Driven by the node's watch, one thread.
+/// addresses, members that left, the feature level, `-fk`. Driven by the node's watch, one thread.
 final class RecordKeeper {
     private static final System.Logger LOG = System.getLogger(RecordKeeper.class.getName());
     private static final Duration PATIENCE = Duration.ofSeconds(2);
@@ -28,6 +29,7 @@ final class RecordKeeper {
     private final Predicate<String> isBeingAdded;
     private Optional<Entry> proposed = Optional.empty(); // last one; again only after some time
     private long proposedNanos;
+    private boolean hasWarned;
 
     /// @param isBeingAdded whether a node of this id becomes a member at this moment
     RecordKeeper(Self self, FoundingHost founding, AddressBook book, Predicate<String> isBeingAdded) {
@@ -51,6 +53,21 @@ final class RecordKeeper {
         raft.proposer().propose(missing.get());
     }
 
+    /// Says once that this node's `-fk` is not in force yet.
+    void warnOfForeignKeys(RaftNode raft) {
+        var differs = raft.applied()
+                .record()
+                .filter(record -> record.foreignKeysFlag() != self.foreignKeys())
+                .isPresent();
+        if (hasWarned || !differs || raft.servingLeader().isEmpty()) return;
+        hasWarned = true;
+        LOG.log(
+                Level.WARNING,
+                ("the cluster has -fk=%s, node %s is started with -fk=%s: that takes effect once all voters run with"
+                                + " it and all nodes have this version")
+                        .formatted(!self.foreignKeys(), self.id(), self.foreignKeys()));
+    }
+
     private Optional<Entry> change(ReplicatedRecord record, Members members) {
         for (var member : record.members()) {
             if (members.contains(member.id())) {
@@ -62,7 +79,24 @@ final class RecordKeeper {
             if (isBeingAdded.test(member.id())) continue;
             return Optional.of(new Entry.MemberRemoved(member.id(), member.incarnation()));
         }
-        return unrecorded(record, members).or(() -> raised(record));
+        return unrecorded(record, members).or(() -> raised(record)).or(() -> foreignKeys(record));
+    }
+
+    /// The flag `-fk`, once all voters run with another one than the cluster has (S4).
+    private Optional<Entry> foreignKeys(ReplicatedRecord record) {
+        var on = self.foreignKeys();
+        if (on == record.foreignKeysFlag() || record.featureLevel() < Entry.ForeignKeysSet.LEVEL)
+            return Optional.empty();
+        var isAgreed = record.members().stream()
+                .filter(member -> member.voter() && !member.id().equals(self.id()))
+                .allMatch(voter -> book.greetingOf(voter)
+                        .filter(said -> said.foreignKeys() == on)
+                        .isPresent());
+        if (!isAgreed) return Optional.empty();
+        LOG.log(
+                Level.WARNING,
+                () -> "all voters run with -fk=%s, so foreign keys are switched %s".formatted(on, on ? "on" : "off"));
+        return Optional.of(new Entry.ForeignKeysSet(on));
     }
 
     /// A member whose leader was lost between the entry and the configuration.
@@ -85,7 +119,8 @@ final class RecordKeeper {
     private int levelOfAll(List<Member> members) {
         return members.stream()
                 .filter(member -> !member.id().equals(self.id()))
-                .mapToInt(member -> book.levelOf(member).orElse(1))
+                .mapToInt(member ->
+                        book.greetingOf(member).map(Greeting::featureLevel).orElse(1))
                 .reduce(EntryCodec.VERSION, Math::min);
     }
 

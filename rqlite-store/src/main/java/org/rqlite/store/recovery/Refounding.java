@@ -138,7 +138,7 @@ public record Refounding(Path dataFolder, Optional<String> nodeId, boolean forei
     private boolean hadForeignKeys() throws IOException {
         return DatabaseFolder.lastRecord(dataFolder)
                 .map(record -> RecordCodec.decode(record.toArray()))
-                .filter(ReplicatedRecord::foreignKeysAtFounding)
+                .filter(ReplicatedRecord::foreignKeysFlag)
                 .isPresent();
     }
 

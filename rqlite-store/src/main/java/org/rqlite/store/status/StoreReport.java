@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import org.rqlite.api.Diagnostic;
 import org.rqlite.api.Peer;
 import org.rqlite.api.Verification;
+import org.rqlite.engine.log.ReplicatedRecord;
 import org.rqlite.engine.log.ReplicatedRecord.Member;
 import org.rqlite.engine.sqlite.SqliteEngine;
 import org.rqlite.store.StoreConfig;
@@ -74,7 +75,9 @@ public record StoreReport(
         facts.put("snapshot_wal_size", Diagnostic.of(config.snapshots().walBytes()));
         facts.put("trailing_logs", Diagnostic.of(RaftSettings.ENTRIES_KEPT));
         facts.put("snapshot_store", snapshots(view));
-        facts.put("db_conf", Diagnostic.section(Map.of("fk_constraints", Diagnostic.of(config.foreignKeys()))));
+        boolean foreignKeys =
+                applied.record().map(ReplicatedRecord::foreignKeysFlag).orElse(config.foreignKeys());
+        facts.put("db_conf", Diagnostic.section(Map.of("fk_constraints", Diagnostic.of(foreignKeys))));
         facts.put("raft", raft(applied, view));
         facts.put("sqlite3", engine.report());
         return Diagnostic.section(facts);

@@ -20,14 +20,12 @@ import org.rqlite.api.Halt;
 import org.rqlite.api.Peer;
 import org.rqlite.api.Services;
 import org.rqlite.api.metrics.Metrics;
-import org.rqlite.engine.log.ReplicatedRecord;
 import org.rqlite.engine.sqlite.BrokenDatabaseException;
 import org.rqlite.security.PeerSecurity;
 import org.rqlite.store.LogEnd;
 import org.rqlite.store.StoreConfig;
 import org.rqlite.store.StoreException;
 import org.rqlite.store.damage.DamagedFolderException;
-import org.rqlite.store.damage.FolderChecks;
 import org.rqlite.store.disk.DataFolderException;
 import org.rqlite.store.raft.RaftNode;
 import org.rqlite.store.status.StoreGauges;
@@ -224,16 +222,12 @@ public final class Store implements DiagnosticSource, AutoCloseable {
     }
 
     private static Store start(StoreConfig config, StorageParts parts, Surroundings around) throws IOException {
-        var recovered = parts.recovered().record();
-        if (recovered.isPresent()) check(recovered.get(), config);
         var store = new Store(config, parts, RunningParts.start(config, parts, around));
         try {
             var alone = store.node.members().isLoneVoter(parts.self().id());
             if (alone && !store.running.membership().awaitRecord()) {
                 LOG.log(Level.WARNING, "no leader yet, the cluster's settings are not known");
             }
-            var record = store.node.applied().record();
-            if (record.isPresent()) check(record.get(), config);
             new StoreGauges(
                             around.metrics(),
                             store.node,
@@ -246,10 +240,5 @@ public final class Store implements DiagnosticSource, AutoCloseable {
             store.running.close();
             throw e;
         }
-    }
-
-    private static void check(ReplicatedRecord record, StoreConfig config) {
-        var misfit = FolderChecks.foreignKeys(record, config.foreignKeys());
-        if (misfit.isPresent()) throw new StoreException(misfit.get());
     }
 }

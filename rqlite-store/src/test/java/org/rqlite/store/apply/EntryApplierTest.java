@@ -304,18 +304,6 @@ class EntryApplierTest {
     }
 
     @Test
-    void s4AFoundingUnderOtherForeignKeysIsNotApplied() {
-        var empty = applier(new ListDatabase());
-        var other =
-                new ReplicatedRecord(UPLOAD, true, 1, ConnectionState.founding(true), 0, List.of(), Optional.empty());
-
-        assertThatThrownBy(() -> empty.apply(List.of(item(new Entry.Founded(other), 0))))
-                .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("-fk=true");
-        assertThat(empty.applied().record()).isEmpty();
-    }
-
-    @Test
     void thereIsNoSnapshotBeforeTheFounding() throws IOException {
         var empty = applier(new ListDatabase());
         empty.apply(List.of(CommittedEntry.of(new TermIndex(1, 0), ByteBuffer.allocate(0), 0)));

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.rqlite.engine.log.ConnectionState;
@@ -95,8 +94,8 @@ class AddressBookTest {
 
         assertThat(book.current(recorded))
                 .isEqualTo(new Member("n1", DISK, "new:1", "http://new:1", false, "3.55.0", "linux/amd64"));
-        assertThat(book.levelOf(recorded)).isEqualTo(OptionalInt.of(7));
-        assertThat(book.levelOf(member("n2", DISK, "x:1"))).isEmpty();
+        assertThat(book.greetingOf(recorded).map(Greeting::featureLevel)).contains(7);
+        assertThat(book.greetingOf(member("n2", DISK, "x:1"))).isEmpty();
     }
 
     @Test
