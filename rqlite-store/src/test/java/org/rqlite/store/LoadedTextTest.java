@@ -4,6 +4,7 @@ package org.rqlite.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rqlite.api.Backup;
 import org.rqlite.api.Backup.Form;
@@ -65,6 +67,50 @@ class LoadedTextTest {
         load(DUMP);
 
         assertHoldsTheDump();
+    }
+
+    /// The files are what `.dump` of sqlite3 3.40 writes, before and after a `VACUUM`.
+    @ParameterizedTest
+    @CsvSource({
+        "virtual-tables,false",
+        "virtual-tables,true",
+        "virtual-tables-vacuumed,false",
+        "virtual-tables-vacuumed,true"
+    })
+    void aDumpWithVirtualTablesAndAColumnNamedDbstatIsLoaded(String name, boolean inParts) throws IOException {
+        var dump = Files.readString(Path.of("src/test/resources/dumps", name + ".sql"));
+
+        if (inParts) {
+            var filler = "\nCREATE TABLE IF NOT EXISTS 'f_idx'";
+            var bytes = dump.replace(filler, "\nSELECT '" + "x".repeat(2 << 20) + "';" + filler)
+                    .getBytes(StandardCharsets.UTF_8);
+            node.store.services().loads().load(sink -> sink.piece(bytes, 0, bytes.length), TestNode.LONG);
+        } else {
+            load(dump);
+        }
+
+        node.execute("INSERT INTO t(a, dbstat) VALUES('hello you', 3)", "INSERT INTO r VALUES(2, 2.5, 9)");
+        assertThat(node.query("SELECT count(*) FROM f('he*')")).endsWith("row 3");
+        assertThat(node.query("SELECT x FROM \"my docs\" WHERE x MATCH 'there'"))
+                .endsWith("row hello there");
+        assertThat(node.query("SELECT count(*) FROM r WHERE a < 2.7 AND b > 2.7"))
+                .endsWith("row 2");
+        assertThat(node.query("SELECT sum(dbstat) FROM v")).endsWith("row 5");
+        assertThat(node.query("PRAGMA integrity_check")).endsWith("row ok");
+    }
+
+    @Test
+    void aDumpThatMakesTheTableOfSequencesIsLoaded() {
+        load("""
+                BEGIN TRANSACTION;
+                PRAGMA writable_schema=ON;
+                CREATE TABLE IF NOT EXISTS sqlite_sequence(name,seq);
+                DELETE FROM sqlite_sequence;
+                PRAGMA writable_schema=OFF;
+                COMMIT;
+                """);
+
+        assertThat(node.query("SELECT group_concat(name) FROM sqlite_schema")).endsWith("row sqlite_sequence");
     }
 
     @Test

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.engine.sql;
 
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.charset.StandardCharsets;
@@ -15,14 +14,18 @@ public final class DumpParts implements AutoCloseable {
     private static final int PART_LENGTH = 1 << 20;
     private static final int STATEMENT_LENGTH_MAX = 64 << 20;
 
+    private final Path file;
+    private final ShellDump dump;
     private final Reader text;
     private final char[] piece = new char[64 * 1024];
     private String rest = ""; // read, and in no part yet
     private boolean ended;
     private long line = 1;
 
-    private DumpParts(Reader text) {
-        this.text = text;
+    private DumpParts(Path file, ShellDump dump) throws IOException {
+        this.file = file;
+        this.dump = dump;
+        this.text = Files.newBufferedReader(file, StandardCharsets.UTF_8);
     }
 
     /// Opens a text.
@@ -31,7 +34,16 @@ public final class DumpParts implements AutoCloseable {
     /// @return at its beginning
     /// @throws IOException if it cannot be read
     public static DumpParts open(Path file) throws IOException {
-        return new DumpParts(new BufferedReader(Files.newBufferedReader(file, StandardCharsets.UTF_8)));
+        return new DumpParts(file, new ShellDump());
+    }
+
+    /// Opens the same text again, after all of it was read. Only now do the parts create each virtual table in time.
+    ///
+    /// @return at its beginning
+    /// @throws IOException if it cannot be read
+    public DumpParts again() throws IOException {
+        dump.rewind();
+        return new DumpParts(file, dump);
     }
 
     /// The next part.
@@ -50,7 +62,7 @@ public final class DumpParts implements AutoCloseable {
         rest = rest.substring(end);
         var begin = line + leadingLines(part);
         line += part.chars().filter(c -> c == '\n').count();
-        return Optional.of(DumpText.part(part, begin));
+        return Optional.of(DumpText.part(part, begin, dump));
     }
 
     private void read(int wanted) throws IOException {

@@ -1,31 +1,52 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.engine.sql;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.rqlite.api.Request;
 
-/// Makes the SQL text of a database that was analysed fit to be loaded.
+/// Makes the SQL text of a database fit to be loaded, also if it was analysed or has [virtual tables][ShellDump].
 ///
 /// `sqlite3`, rqlite and this product write the planner's statistics down as rows. Nobody may write those by hand (S7):
 /// they are left out, and gathered anew when all else is there.
 public final class DumpText {
     private static final Pattern STATISTICS = Pattern.compile("sqlite_stat", Pattern.CASE_INSENSITIVE);
+    private static final Pattern WRITABLE = Pattern.compile("writable_schema", Pattern.CASE_INSENSITIVE);
 
     private DumpText() {}
 
-    /// A text that does the same without writing statistics by hand.
+    /// A text that does the same without writing statistics or the schema by hand.
     ///
     /// @param sql any text without U+0000
-    /// @return the same object if it holds no rows of statistics
+    /// @return the same object if it does neither
     public static String loadable(String sql) {
-        if (!STATISTICS.matcher(sql).find()) return sql;
-        var statements = SqlScript.split(sql).statements();
+        var isWritable = WRITABLE.matcher(sql).find();
+        if (!isWritable && !STATISTICS.matcher(sql).find()) return sql;
+        var given = SqlScript.split(sql).statements();
+        var statements = isWritable ? rewritten(given) : given;
         var kept = statements.stream()
                 .filter(statement -> !isRowOfStatistics(statement))
                 .toList();
-        return kept.size() == statements.size() ? sql : analysed(kept);
+        if (kept.size() < statements.size()) return analysed(kept);
+        if (kept.equals(given)) return sql;
+        var text = new StringBuilder(sql.length());
+        for (var statement : kept) append(text, statement.text());
+        return text.toString();
+    }
+
+    private static List<SqlStatement> rewritten(List<SqlStatement> statements) {
+        var dump = new ShellDump();
+        for (var statement : statements) dump.rewrite(statement);
+        dump.rewind();
+        return rewritten(statements, dump);
+    }
+
+    private static List<SqlStatement> rewritten(List<SqlStatement> statements, ShellDump dump) {
+        var rewritten = new ArrayList<SqlStatement>(statements.size());
+        for (var statement : statements) rewritten.addAll(dump.rewrite(statement));
+        return rewritten;
     }
 
     /// Whether a text changes settings that outlive it.
@@ -37,14 +58,14 @@ public final class DumpText {
     }
 
     /// Makes a part of a text that is loaded in parts.
-    static DumpPart part(String sql, long line) {
+    static DumpPart part(String sql, long line, ShellDump dump) {
         if (sql.indexOf('\0') >= 0) {
             return new DumpPart("", line, false, false, Optional.of("the text holds the character U+0000" + at(line)));
         }
         var text = new StringBuilder(sql.length());
         var statistics = false;
         var unchecked = false;
-        for (var statement : SqlScript.split(sql).statements()) {
+        for (var statement : rewritten(SqlScript.split(sql).statements(), dump)) {
             if (statement.verb() == Verb.BEGIN || isCommit(statement)) continue;
             if (isRowOfStatistics(statement)) {
                 statistics = true;
@@ -68,6 +89,9 @@ public final class DumpText {
     private static Optional<String> fault(SqlStatement statement) {
         var refusal = StatementGate.refusal(statement, Request.Kind.EXECUTE, StatementGate.TUNING);
         if (refusal.isPresent()) return refusal;
+        if (ShellDump.writesSchema(statement))
+            return Optional.of(
+                    "writing to sqlite_schema is not supported: use ALTER TABLE, or load the database as a file");
         return switch (statement.verb()) {
             case ROLLBACK -> Optional.of("the text ends in ROLLBACK: whoever wrote it met an error");
             case SAVEPOINT, RELEASE -> Optional.of("savepoints are not supported in a text of this size");

@@ -121,8 +121,7 @@ final class TextRunner {
 
     private StatementResult write(SqlStatement statement, @Nullable Object[] values, Compiled compiled) {
         if (replaced.test(statement)) return EMPTY;
-        if (statement.features().contains(Feature.READS_PAGES)
-                && !writer.schema().hidesPages()) return PAGES;
+        if (writer.guessesPages(statement)) return PAGES;
         var vacuum = statement.verb() == Verb.VACUUM && !statement.features().contains(Feature.INTO);
         if (vacuum) writer.connection().limit(SqliteConnection.Limit.ATTACHED, 1); // it needs one
         var analyzes = statement.verb() == Verb.ANALYZE || isOptimize(statement);

@@ -203,6 +203,15 @@ final class Writer implements AutoCloseable {
         return localTables.refusal(statement);
     }
 
+    /// Whether the text of a statement suggests that it reads `dbstat`, which takes a column of that name for the
+    /// table.
+    /// Entries of earlier levels keep that rule (S5); now [LocalTables] asks SQLite.
+    boolean guessesPages(SqlStatement statement) {
+        return level < REFUSES_LOCAL_TABLES
+                && statement.features().contains(Feature.READS_PAGES)
+                && !schema.hidesPages();
+    }
+
     /// Makes the virtual tables forget what they keep in memory, as a restart would. Called between requests.
     void reconnectVirtualTables() {
         if (level < RECONNECTS_VIRTUAL_TABLES || !schema.virtualTables()) return;

@@ -49,8 +49,9 @@ final class TextLoad {
     Served run(Path file) throws IOException {
         var statistics = false;
         var unchecked = false;
-        try (var parts = DumpParts.open(file)) {
-            for (var part = parts.next(); part.isPresent(); part = parts.next()) {
+        var first = DumpParts.open(file);
+        try (first) {
+            for (var part = first.next(); part.isPresent(); part = first.next()) {
                 var fault = part.get().fault();
                 if (fault.isPresent()) throw new InvalidDatabaseException(fault.get() + ". Nothing was changed");
                 statistics |= part.get().statistics();
@@ -60,7 +61,7 @@ final class TextLoad {
             throw new InvalidDatabaseException("it is neither a SQLite database nor UTF-8 text");
         }
         var served = Served.LOCALLY;
-        try (var parts = DumpParts.open(file)) {
+        try (var parts = first.again()) {
             for (var part = parts.next(); part.isPresent(); part = parts.next()) served = run(part.get(), unchecked);
         }
         return statistics ? run(new DumpPart("ANALYZE;", 0, false, false, Optional.empty()), false) : served;

@@ -64,7 +64,7 @@ class TextLoadTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "PRAGMA writable_schema=ON; | PRAGMA writable_schema is not supported: use ALTER TABLE, or load the database as a file",
+                "PRAGMA writable_schema=ON; UPDATE sqlite_master SET sql = 1; | writing to sqlite_schema is not supported: use ALTER TABLE, or load the database as a file",
                 "ROLLBACK; -- due to errors | the text ends in ROLLBACK: whoever wrote it met an error",
                 "ATTACH 'x' AS y; | ATTACH and DETACH are not supported",
             })
