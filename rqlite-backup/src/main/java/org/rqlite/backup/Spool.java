@@ -27,7 +27,6 @@ import org.rqlite.store.wiring.Holdings;
 record Spool(Backups backups, Holdings holdings, BackupSettings.Uploads settings) {
     private static final Duration BEGIN_MAX = Duration.ofSeconds(10);
     private static final int BUFFER_BYTES = 64 << 10;
-    private static final long MARGIN_BYTES = 16 << 20; // before the reserve, at which clients would be refused
 
     /// @param file the caller deletes it, also after an exception
     /// @param calledOff as for an [StorageCall]
@@ -37,11 +36,8 @@ record Spool(Backups backups, Holdings holdings, BackupSettings.Uploads settings
         try (var stored = new DigestOutputStream(Files.newOutputStream(file), digest);
                 var out = settings.compress() ? new FastGzip(stored) : stored) {
             backups.backUp(new Backup(settings.form(), List.of(), false, BEGIN_MAX), (bytes, offset, length) -> {
-                var why = calledOff.get();
+                var why = calledOff.get().or(() -> holdings.shortage(0));
                 if (why.isPresent()) throw new SinkClosedException(why.get());
-                if (holdings.spareBytes() < MARGIN_BYTES)
-                    throw new SinkClosedException("not enough disk space for the copy in " + holdings.scratch()
-                            + ": free some space on that disk");
                 try {
                     out.write(bytes, offset, length);
                 } catch (IOException e) {
@@ -50,6 +46,19 @@ record Spool(Backups backups, Holdings holdings, BackupSettings.Uploads settings
             });
         }
         return new Storage.Copy(file, Sha256.text(digest), index);
+    }
+
+    /// Ends the storing of a copy that would take the room of writes. A directory on another device may still share its
+    /// space with the data directory, as in a ZFS pool, so the data disk is looked at in any case.
+    void requireRoom(Path directory, long bytes) throws IOException {
+        var shared = device(directory).equals(device(holdings.scratch()));
+        var why = holdings.shortage(shared ? bytes : 0);
+        if (why.isPresent())
+            throw new IOException(why.get() + (shared ? "; " + directory + " is on the same disk" : ""));
+    }
+
+    private static Object device(Path directory) throws IOException {
+        return Files.getAttribute(directory, "unix:dev");
     }
 
     private static final class FastGzip extends GZIPOutputStream {

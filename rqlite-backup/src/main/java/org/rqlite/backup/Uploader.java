@@ -93,8 +93,11 @@ final class Uploader {
             }
             var name = catalog.nextName(now, newest.map(Catalog.Entry::name).orElse(known.name()));
             var size = Files.size(file);
-            known = new StorageCall(WORK_MIN.plusSeconds(size / BYTES_PER_SECOND_MIN), calledOff).run(() -> {
-                catalog.storage().put(name, copy);
+            // the copy takes room for as long as the upload lasts
+            Supplier<Optional<String>> unwanted =
+                    () -> calledOff.get().or(() -> spool.holdings().shortage(0));
+            known = new StorageCall(WORK_MIN.plusSeconds(size / BYTES_PER_SECOND_MIN), unwanted).run(() -> {
+                catalog.storage().put(name, copy, spool::requireRoom);
                 return new Known(name, copy.sha256(), copy.index());
             });
             var location = catalog.storage().location(name);

@@ -35,6 +35,17 @@ public interface Storage extends AutoCloseable {
     /// @param sha256 as in [Stored]
     record Content(InputStream bytes, Optional<String> sha256) {}
 
+    /// Keeps a backup from filling the disk on which the node has its data.
+    @FunctionalInterface
+    interface Room {
+        /// Lets the writing go on, or ends it.
+        ///
+        /// @param directory exists, and is being written to
+        /// @param bytes that are yet to be written
+        /// @throws IOException if they may not be written
+        void require(Path directory, long bytes) throws IOException;
+    }
+
     /// The name that the settings give to the backup.
     ///
     /// @return the last element of its path
@@ -53,6 +64,16 @@ public interface Storage extends AutoCloseable {
     /// @param copy what to store
     /// @throws IOException if it may not be stored
     void put(String name, Copy copy) throws IOException;
+
+    /// The same for a node that protects its own disk. A storage that writes to a local directory overrides this.
+    ///
+    /// @param name of the object, which may exist
+    /// @param copy what to store
+    /// @param room asked before each piece that is written to a local directory
+    /// @throws IOException if it may not be stored, or `room` threw it
+    default void put(String name, Copy copy, Room room) throws IOException {
+        put(name, copy);
+    }
 
     /// The same for a short text.
     ///

@@ -2,6 +2,7 @@
 package org.rqlite.engine.sqlite;
 
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /// Tells one read when to stop: at its deadline, or because somebody asked for it. Any thread may stop
 /// it.
@@ -13,6 +14,7 @@ final class ReadLimit {
     private final long begunNanos;
     private final Cancellation cancellation;
     private volatile boolean abandoned;
+    private volatile @Nullable Cancellation other;
 
     private ReadLimit(long nanosMax, long begunNanos, Cancellation cancellation) {
         this.nanosMax = nanosMax;
@@ -40,6 +42,14 @@ final class ReadLimit {
         if (!equals(NONE)) cancellation.cancel(reason);
     }
 
+    /// Lets a second cancellation stop this read too.
+    ///
+    /// @return this limit
+    ReadLimit alsoBy(Cancellation second) {
+        other = second;
+        return this;
+    }
+
     /// The same limit for an attempt that can be abandoned without stopping the request.
     ReadLimit forTrial() {
         return new ReadLimit(nanosMax, begunNanos, cancellation);
@@ -55,6 +65,8 @@ final class ReadLimit {
     }
 
     boolean reached() {
+        var second = other;
+        if (second != null) second.reason().ifPresent(this::stop);
         if (abandoned || cancellation.reason().isPresent()) return true;
         return nanosMax != Long.MAX_VALUE && ageNanos() > nanosMax;
     }

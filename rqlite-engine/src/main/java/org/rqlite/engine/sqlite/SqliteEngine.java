@@ -232,9 +232,10 @@ public final class SqliteEngine implements AutoCloseable {
     /// Writes one state of the database into a new file without gaps, on a reader's connection. Blocks.
     ///
     /// @param file must not exist; the caller deletes it, also after an exception
+    /// @param cancellation stops it
     /// @throws org.rqlite.api.OverloadedException if too many reads wait, or the file could not be written
-    public void vacuumInto(Path file) {
-        copying("backup", (reader, limit) -> reader.vacuumInto(file, limit));
+    public void vacuumInto(Path file, Cancellation cancellation) {
+        copying("backup", (reader, limit) -> reader.vacuumInto(file, limit.alsoBy(cancellation)));
     }
 
     /// Names of indexes that only this SQLite reads right, see [PlatformIndexes].
@@ -256,6 +257,7 @@ public final class SqliteEngine implements AutoCloseable {
         return blank.get();
     }
 
+    // a reader's trouble is not the writer's: the node goes on
     private void copying(String what, ReaderPool.Work work) {
         onReaders(readers -> readers.run((reader, limit) -> {
             try {

@@ -190,10 +190,10 @@ class SqlDumpTest {
         engine.execute("CREATE TABLE a(x)", "INSERT INTO a VALUES(zeroblob(1000000))", "DELETE FROM a");
         var file = folder.resolve("it's.sqlite");
 
-        engine.engine.vacuumInto(file);
+        engine.engine.vacuumInto(file, new Cancellation());
 
         assertThat(file).satisfies(path -> assertThat(path.toFile().length()).isLessThan(20_000));
-        assertThatThrownBy(() -> engine.engine.vacuumInto(file))
+        assertThatThrownBy(() -> engine.engine.vacuumInto(file, new Cancellation()))
                 .isInstanceOf(OverloadedException.class)
                 .hasMessage("backup failed: output file already exists");
         // it needs a second database, which nobody else may attach afterwards

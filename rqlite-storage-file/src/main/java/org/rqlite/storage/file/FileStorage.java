@@ -3,9 +3,8 @@ package org.rqlite.storage.file;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -28,6 +27,7 @@ record FileStorage(Path folder, String name) implements Storage {
     static final String METADATA = "METADATA.json"; // as rqlite writes it, for scripts that read it
 
     private static final int SUM_LENGTH = 64;
+    private static final int PIECE_BYTES = 1 << 20;
 
     @Override
     public String location(String object) {
@@ -36,10 +36,21 @@ record FileStorage(Path folder, String name) implements Storage {
 
     @Override
     public void put(String object, Copy copy) throws IOException {
+        put(object, copy, (_, _) -> {});
+    }
+
+    @Override
+    public void put(String object, Copy copy, Room room) throws IOException {
         Files.createDirectories(folder);
         deleteUnfinished();
         try (var content = Files.newInputStream(copy.file())) {
-            write(object, content);
+            write(object, out -> {
+                var piece = new byte[PIECE_BYTES];
+                for (var left = Files.size(copy.file()); left > 0; left -= PIECE_BYTES) {
+                    room.require(folder, left);
+                    out.write(piece, 0, content.readNBytes(piece, 0, PIECE_BYTES));
+                }
+            });
         }
         var time = Files.getLastModifiedTime(folder.resolve(object)).toMillis();
         putText(
@@ -69,14 +80,18 @@ record FileStorage(Path folder, String name) implements Storage {
 
     @Override
     public void putText(String object, String text) throws IOException {
-        write(object, new ByteArrayInputStream(text.getBytes(UTF_8)));
+        write(object, out -> out.write(text.getBytes(UTF_8)));
     }
 
-    private void write(String object, InputStream content) throws IOException {
+    private interface Writing {
+        void to(OutputStream out) throws IOException;
+    }
+
+    private void write(String object, Writing content) throws IOException {
         var temporary = Files.createTempFile(folder, unfinished(), "");
         try {
             try (var file = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
-                content.transferTo(Channels.newOutputStream(file));
+                content.to(Channels.newOutputStream(file));
                 file.force(true);
             }
             // two files cannot change at once: a crash may leave a backup without a sum, but never with another's

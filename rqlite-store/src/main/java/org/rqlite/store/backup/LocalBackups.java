@@ -4,8 +4,12 @@ package org.rqlite.store.backup;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.channels.ClosedChannelException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -19,7 +23,10 @@ import org.rqlite.api.Backup;
 import org.rqlite.api.Backup.Form;
 import org.rqlite.api.BackupSink;
 import org.rqlite.api.Backups;
+import org.rqlite.api.Loads;
 import org.rqlite.api.OverloadedException;
+import org.rqlite.engine.sql.Rebuild;
+import org.rqlite.engine.sqlite.Cancellation;
 import org.rqlite.engine.sqlite.SqliteEngine;
 import org.rqlite.store.apply.DatabaseCounters;
 import org.rqlite.store.disk.DatabaseFolder;
@@ -28,6 +35,7 @@ import org.rqlite.store.disk.HeldSnapshot;
 import org.rqlite.store.disk.PassingSum;
 import org.rqlite.store.raft.RaftNode;
 import org.rqlite.store.read.ReadLevels;
+import org.rqlite.store.room.BackupRoom;
 
 /// Copies this node's own database. A database file is the main file after a snapshot, held while it is handed over
 /// (A6); one without gaps is made in `DATA/tmp` first; SQL text comes from a reader.
@@ -35,6 +43,7 @@ public final class LocalBackups implements Backups {
     private static final System.Logger LOG = System.getLogger(LocalBackups.class.getName());
     private static final int AT_A_TIME_MAX = 4;
     private static final int PIECE_BYTES = 64 << 10;
+    private static final long WAL_GROWTH_BYTES = 4 << 20; // from which on a backup is to blame for a full disk
     private static final Duration PAUSE = Duration.ofMillis(20);
 
     private final RaftNode node;
@@ -42,6 +51,7 @@ public final class LocalBackups implements Backups {
     private final DatabaseFolder folder;
     private final ReadLevels levels;
     private final Path data;
+    private final BackupRoom room;
     private final InstantSource clock;
     private final DatabaseCounters counters;
     private final Semaphore places = new Semaphore(AT_A_TIME_MAX);
@@ -55,6 +65,7 @@ public final class LocalBackups implements Backups {
             DatabaseFolder folder,
             ReadLevels levels,
             Path data,
+            BackupRoom room,
             InstantSource clock,
             DatabaseCounters counters) {
         this.node = node;
@@ -62,6 +73,7 @@ public final class LocalBackups implements Backups {
         this.folder = folder;
         this.levels = levels;
         this.data = data;
+        this.room = room;
         this.clock = clock;
         this.counters = counters;
     }
@@ -77,11 +89,15 @@ public final class LocalBackups implements Backups {
         try {
             if (backup.fromLeader()) levels.requireReadyLeader();
             if (node.leaderId().isEmpty() && !isAllApplied()) {
-                try (var whole = WholeCopy.make(node, data, folder, scratch())) {
-                    copy(backup, sink, whole.engine(), whole::held);
+                try (var whole = WholeCopy.make(node, data, folder, scratch(), room)) {
+                    BackupSink watched = (bytes, offset, length) -> {
+                        room.require(0);
+                        sink.piece(bytes, offset, length);
+                    };
+                    copy(backup, watched, whole.engine(), whole::held);
                 }
             } else {
-                copy(backup, sink, engine, () -> current(backup.timeout()));
+                copy(backup, new YieldingSink(sink), engine, () -> current(backup.timeout()));
             }
             last = Optional.of(clock.instant());
             counters.backedUp();
@@ -89,6 +105,25 @@ public final class LocalBackups implements Backups {
             throw new OverloadedException("backup failed: " + e.getMessage());
         } finally {
             places.release();
+        }
+    }
+
+    /// Ends a backup that needs no file of its own once it fills the disk all the same: while the database is read
+    /// there is no snapshot, so the WAL and the log grow.
+    private final class YieldingSink implements BackupSink {
+        private final BackupSink sink;
+        private long walBytesLeast = Long.MAX_VALUE;
+
+        YieldingSink(BackupSink sink) {
+            this.sink = sink;
+        }
+
+        @Override
+        public void piece(byte[] bytes, int offset, int length) {
+            var walBytes = engine.walBytes();
+            walBytesLeast = Math.min(walBytesLeast, walBytes);
+            if (walBytes - walBytesLeast > WAL_GROWTH_BYTES) room.require(0);
+            sink.piece(bytes, offset, length);
         }
     }
 
@@ -172,18 +207,40 @@ public final class LocalBackups implements Backups {
 
     private void vacuumed(BackupSink sink, SqliteEngine from) throws IOException {
         var file = scratch();
+        var shortage = new Cancellation();
         try {
-            from.vacuumInto(file);
-            try (var in = Files.newInputStream(file)) {
-                var piece = new byte[PIECE_BYTES];
-                for (var read = in.readNBytes(piece, 0, PIECE_BYTES); read > 0; ) {
-                    sink.piece(piece, 0, read);
-                    read = in.readNBytes(piece, 0, PIECE_BYTES);
-                }
+            try (var _ = room.claim(from.size(new Rebuild.Everything(), Loads.BYTES_MAX));
+                    var _ = room.watch(shortage::cancel)) {
+                from.vacuumInto(file, shortage);
             }
+            send(file, sink, shortage);
+        } catch (ClosedChannelException e) {
+            throw new IOException(shortage.reason().orElse("interrupted"), e);
         } finally {
             Files.deleteIfExists(file);
             Files.deleteIfExists(file.resolveSibling(file.getFileName() + "-journal"));
+        }
+    }
+
+    /// The file has no name meanwhile, so closing it frees its space at once, also while the client reads nothing.
+    private void send(Path file, BackupSink sink, Cancellation shortage) throws IOException {
+        try (var channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.DELETE_ON_CLOSE);
+                var _ = room.watch(why -> discard(channel, shortage, why))) {
+            var in = Channels.newInputStream(channel);
+            var piece = new byte[PIECE_BYTES];
+            for (var read = in.readNBytes(piece, 0, PIECE_BYTES); read > 0; ) {
+                sink.piece(piece, 0, read);
+                read = in.readNBytes(piece, 0, PIECE_BYTES);
+            }
+        }
+    }
+
+    private static void discard(FileChannel copy, Cancellation shortage, String why) {
+        shortage.cancel(why);
+        try {
+            copy.close();
+        } catch (IOException e) {
+            LOG.log(Level.WARNING, "failed to discard the copy for a backup: " + e.getMessage());
         }
     }
 }

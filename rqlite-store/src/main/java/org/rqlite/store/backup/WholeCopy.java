@@ -20,6 +20,7 @@ import org.rqlite.store.disk.FolderTree;
 import org.rqlite.store.disk.HeldSnapshot;
 import org.rqlite.store.raft.LogReplay;
 import org.rqlite.store.raft.RaftNode;
+import org.rqlite.store.room.BackupRoom;
 
 /// All that a node without a leader holds: a copy of its last snapshot, with its whole log applied.
 ///
@@ -37,13 +38,15 @@ public record WholeCopy(Path scratch, DatabaseFolder folder, SqliteEngine engine
     /// @param data its data folder
     /// @param source its database there, which is only read
     /// @param scratch does not exist
+    /// @param room ends the copying before it fills the disk
     /// @throws IOException if the disk refuses, or there is nothing to copy
-    static WholeCopy make(RaftNode node, Path data, DatabaseFolder source, Path scratch) throws IOException {
+    static WholeCopy make(RaftNode node, Path data, DatabaseFolder source, Path scratch, BackupRoom room)
+            throws IOException {
         var cluster = node.cluster().orElseThrow(() -> new IOException("this node belongs to no cluster"));
         var folder = DatabaseFolder.open(scratch, FaultPoints.NONE);
         try {
-            var start = node.view().snapshot().index() < 0 ? Applied.NONE : copy(source, folder);
-            return new WholeCopy(scratch, folder, apply(scratch, folder, start, data.resolve("raft"), cluster));
+            var start = node.view().snapshot().index() < 0 ? Applied.NONE : copy(source, folder, room);
+            return new WholeCopy(scratch, folder, apply(scratch, folder, start, data.resolve("raft"), cluster, room));
         } catch (IOException | RuntimeException e) {
             FolderTree.delete(scratch);
             throw e;
@@ -66,12 +69,16 @@ public record WholeCopy(Path scratch, DatabaseFolder folder, SqliteEngine engine
     }
 
     /// Applies a log to a copy of what it goes on from, and folds all into the copy's main file.
-    private static SqliteEngine apply(Path scratch, DatabaseFolder folder, Applied start, Path raft, UUID cluster)
+    private static SqliteEngine apply(
+            Path scratch, DatabaseFolder folder, Applied start, Path raft, UUID cluster, BackupRoom room)
             throws IOException {
         var engine = open(folder, start);
         try {
             var database = new SqliteDatabase(engine, folder);
-            new LogReplay(database, start, DatabaseFolder.temporary(scratch), group -> database.apply(group.requests()))
+            new LogReplay(database, start, DatabaseFolder.temporary(scratch), group -> {
+                        room.require(engine.walBytes()); // which is folded into the main file later
+                        return database.apply(group.requests());
+                    })
                     .run(raft, cluster);
             return engine;
         } catch (IOException | RuntimeException e) {
@@ -84,13 +91,15 @@ public record WholeCopy(Path scratch, DatabaseFolder folder, SqliteEngine engine
         return folder.hold().take();
     }
 
-    private static Applied copy(DatabaseFolder source, DatabaseFolder copy) throws IOException {
+    private static Applied copy(DatabaseFolder source, DatabaseFolder copy, BackupRoom room) throws IOException {
         try (var held = source.hold().take();
+                var _ = room.claim(held.bytes());
                 var file = FileChannel.open(
                         copy.incomingFile(), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
             var piece = ByteBuffer.allocate(PIECE_BYTES);
             for (var at = 0L; at < held.bytes(); at += piece.limit()) {
                 piece.clear().limit((int) Math.min(PIECE_BYTES, held.bytes() - at));
+                room.require(0);
                 held.fill(at, piece);
                 piece.flip();
                 while (piece.hasRemaining()) file.write(piece);

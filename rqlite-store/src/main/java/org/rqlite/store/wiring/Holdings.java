@@ -2,9 +2,11 @@
 package org.rqlite.store.wiring;
 
 import java.nio.file.Path;
+import java.util.Optional;
 import org.rqlite.engine.sqlite.SqliteEngine;
 import org.rqlite.store.disk.DatabaseFolder;
 import org.rqlite.store.raft.RaftNode;
+import org.rqlite.store.room.BackupRoom;
 import org.rqlite.store.room.RoomWatch;
 
 /// What this node holds, for whoever decides whether to copy it and where to. Any thread, while the store is open.
@@ -42,11 +44,11 @@ public final class Holdings {
         return DatabaseFolder.temporary(data);
     }
 
-    /// What may be written there before the database may grow no more.
+    /// Why a backup must not use more of the data disk.
     ///
-    /// @return bytes; negative if the reserve is touched
-    public long spareBytes() {
-        var room = rooms.here();
-        return room.freeBytes() - room.reserveBytes();
+    /// @param bytes that it has yet to write there
+    /// @return empty if they leave enough room for writes
+    public Optional<String> shortage(long bytes) {
+        return new BackupRoom(rooms::here, data).shortage(bytes);
     }
 }

@@ -16,6 +16,7 @@ import org.rqlite.store.read.ReadLevels;
 import org.rqlite.store.read.TermRound;
 import org.rqlite.store.request.LocalDatabase;
 import org.rqlite.store.request.NodeLeadership;
+import org.rqlite.store.room.BackupRoom;
 import org.rqlite.store.room.RoomRules;
 import org.rqlite.store.room.RoomWatch;
 
@@ -59,8 +60,15 @@ record LocalParts(
         raft.watch(() -> {
             if (raft.commitIndex() > raft.applied().at().index()) proposer.applying(System.nanoTime());
         });
-        var backups =
-                new LocalBackups(raft, engine, parts.folder(), levels, data, around.clock(), consensus.counters());
+        var backups = new LocalBackups(
+                raft,
+                engine,
+                parts.folder(),
+                levels,
+                data,
+                new BackupRoom(rooms::here, data),
+                around.clock(),
+                consensus.counters());
         var loads = new LocalLoads(raft, levels, rules, DatabaseFolder.temporary(data), id);
         return new LocalParts(leadership, wait, readIndex, levels, rooms, database, backups, loads);
     }
