@@ -4,6 +4,7 @@ package org.rqlite.backup;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import org.rqlite.api.BackupSink;
+import org.rqlite.api.storage.ResumingStream;
 import org.rqlite.api.storage.Storage;
 import org.rqlite.api.storage.StorageProvider;
 import org.rqlite.api.storage.StorageSettings;
@@ -63,10 +65,25 @@ public record BackupSource(Map<String, StorageProvider> kinds) {
             var answer = connect(url);
             if (answer.getResponseCode() != HttpURLConnection.HTTP_OK)
                 throw new IOException(shown + " answers with status " + answer.getResponseCode());
-            return new Download(shown, answer.getInputStream(), sum);
+            return new Download(shown, resuming(url, answer), sum);
         } catch (URISyntaxException e) {
             throw new IOException("the URL is malformed: " + e.getReason());
         }
+    }
+
+    // only a strong ETag tells that two answers are of the same bytes (RFC 9110, 8.8.1)
+    private static InputStream resuming(URI url, HttpURLConnection first) throws IOException {
+        var tag = first.getHeaderField("ETag");
+        if (tag == null || tag.startsWith("W/")) return first.getInputStream();
+        return new ResumingStream(first.getInputStream(), first.getContentLengthLong(), offset -> {
+            var answer = connect(url);
+            answer.setRequestProperty("Range", "bytes=" + offset + "-");
+            var body = answer.getInputStream();
+            var range = Optional.ofNullable(answer.getHeaderField("Content-Range"));
+            if (tag.equals(answer.getHeaderField("ETag"))) return Optional.of(ResumingStream.at(body, range, offset));
+            answer.disconnect();
+            return Optional.empty();
+        });
     }
 
     private static HttpURLConnection connect(URI url) throws IOException {

@@ -89,7 +89,7 @@ public interface Storage extends AutoCloseable {
     /// @throws IOException if the storage does not tell
     Optional<Stored> find(String name) throws IOException;
 
-    /// Begins to read an object.
+    /// Begins to read an object. A storage behind a network should return a [ResumingStream].
     ///
     /// @param name of the object
     /// @return empty if there is none

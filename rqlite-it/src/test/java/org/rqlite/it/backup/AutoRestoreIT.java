@@ -14,6 +14,7 @@ import java.sql.DriverManager;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rqlite.it.LoadFile;
@@ -123,6 +124,24 @@ class AutoRestoreIT {
 
             assertEnds(0, "ok, " + sum, "http://me:hunter2@" + place);
             assertEnds(1, "answers with status 403", "http://" + place + "?signature=hunter2");
+        } finally {
+            web.stop(0);
+        }
+    }
+
+    @Test
+    void verifyGoesOnWithAWebServerThatBreaksOffAndIgnoresRanges() throws Exception {
+        var bytes = Files.readAllBytes(LoadFile.make(home.resolve("db"), "t", 1).file());
+        var answers = new AtomicInteger();
+        var web = Http.serve(exchange -> {
+            exchange.getResponseHeaders().set("ETag", "\"1\"");
+            exchange.sendResponseHeaders(200, bytes.length);
+            try (var out = exchange.getResponseBody()) {
+                out.write(bytes, 0, Math.min(bytes.length, answers.incrementAndGet() * 400_000));
+            }
+        });
+        try {
+            assertEnds(0, "100  t", "http://127.0.0.1:" + web.getAddress().getPort() + "/db?signed");
         } finally {
             web.stop(0);
         }

@@ -16,6 +16,7 @@ final class Dam implements AutoCloseable {
     private final ServerSocket door = new ServerSocket(0, 50, InetAddress.ofLiteral("127.0.0.1"));
     private final List<Socket> sockets = new CopyOnWriteArrayList<>();
     private final AtomicLong left = new AtomicLong(Long.MAX_VALUE);
+    private volatile long cut = Long.MAX_VALUE;
 
     Dam(int target) throws IOException {
         Thread.ofVirtual().start(() -> accept(target));
@@ -27,6 +28,11 @@ final class Dam implements AutoCloseable {
 
     void holdAfter(long bytes) {
         left.set(bytes);
+    }
+
+    /// Breaks each connection once it has brought so many bytes from the server.
+    void cutEvery(long bytes) {
+        cut = bytes;
     }
 
     void awaitHolding() {
@@ -43,23 +49,26 @@ final class Dam implements AutoCloseable {
                 var client = door.accept();
                 var server = new Socket(door.getInetAddress(), target);
                 sockets.addAll(List.of(client, server));
-                Thread.ofVirtual().start(() -> pass(client, server));
-                Thread.ofVirtual().start(() -> pass(server, client));
+                Thread.ofVirtual().start(() -> pass(client, server, Long.MAX_VALUE));
+                Thread.ofVirtual().start(() -> pass(server, client, cut));
             }
         } catch (IOException _) { // closed
         }
     }
 
-    private void pass(Socket from, Socket to) {
+    private void pass(Socket from, Socket to, long bytesMax) {
         try (from;
                 to) {
             var piece = new byte[64 << 10];
+            var passed = 0L;
             for (var read = from.getInputStream().read(piece);
                     read > 0;
                     read = from.getInputStream().read(piece)) {
                 left.addAndGet(-read);
                 if (!Eventually.within(Duration.ofMinutes(5), () -> left.get() >= 0)) return;
                 to.getOutputStream().write(piece, 0, read);
+                passed += read;
+                if (passed >= bytesMax) return;
             }
         } catch (IOException _) { // one side has gone
         }

@@ -15,6 +15,7 @@ import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.Signature;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Objects;
@@ -46,7 +47,11 @@ final class GcsMock implements AutoCloseable {
     final Queue<Mishap> mishaps = new ConcurrentLinkedQueue<>();
     final AtomicInteger tokens = new AtomicInteger();
 
-    private record Item(Bytes bytes, String sum, Instant time) {}
+    private record Item(Bytes bytes, String sum, Instant time) {
+        String generation() {
+            return time.getEpochSecond() + "" + time.getNano();
+        }
+    }
 
     // all of it belongs to the server's one thread
     private final TreeMap<String, Item> items = new TreeMap<>();
@@ -185,16 +190,30 @@ final class GcsMock implements AutoCloseable {
         var item = deletes ? items.remove(name) : items.get(name);
         if (item == null) refuse(exchange, 404, "No such object");
         else if (deletes) answer(exchange, 204, "");
-        else if (query.containsKey("alt"))
-            Http.answer(exchange, 200, item.bytes().toArray());
+        else if (query.containsKey("alt")) media(exchange, item, query.get("generation"));
         else
             answer(
                     exchange,
                     200,
-                    "{'generation': '1', 'timeCreated': '" + item.time()
+                    "{'generation': '" + item.generation() + "', 'timeCreated': '" + item.time()
                             + (item.sum().isEmpty()
                                     ? "'}"
                                     : "', 'metadata': {'rqlite-sha256': '" + item.sum() + "'}}"));
+    }
+
+    private static void media(HttpExchange exchange, Item item, String generation) throws IOException {
+        var bytes = item.bytes().toArray();
+        var range = exchange.getRequestHeaders().getFirst("Range");
+        if (generation != null && !generation.equals(item.generation())) {
+            refuse(exchange, 404, "No such object");
+        } else if (range == null) {
+            Http.answer(exchange, 200, bytes);
+        } else {
+            var from = Integer.parseInt(range.replaceAll("\\D", ""));
+            exchange.getResponseHeaders()
+                    .set("Content-Range", "bytes " + from + "-" + (bytes.length - 1) + "/" + bytes.length);
+            Http.answer(exchange, 206, Arrays.copyOfRange(bytes, from, bytes.length));
+        }
     }
 
     private static void refuse(HttpExchange exchange, int status, String message) throws IOException {

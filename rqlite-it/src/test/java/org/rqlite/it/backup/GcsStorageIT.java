@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -18,7 +19,7 @@ import org.rqlite.it.backup.GcsMock.Mishap;
 import org.rqlite.it.cluster.ReadLevel;
 import org.rqlite.storage.gcs.GcsStorageProvider;
 
-class GcsStorageIT extends StorageContract {
+class GcsStorageIT extends RemoteStorageContract {
     private GcsMock gcs;
     private Path key;
 
@@ -34,11 +35,21 @@ class GcsStorageIT extends StorageContract {
     }
 
     @Override
+    int port() {
+        return URI.create(gcs.endpoint()).getPort();
+    }
+
+    @Override
     Storage in(String folder) {
+        return in(folder, gcs.endpoint());
+    }
+
+    @Override
+    Storage in(String folder, String endpoint) {
         return new GcsStorageProvider()
                 .open(new Given(Map.of(
                         "endpoint",
-                        gcs.endpoint() + "/",
+                        endpoint + "/",
                         "bucket",
                         "b",
                         "name",

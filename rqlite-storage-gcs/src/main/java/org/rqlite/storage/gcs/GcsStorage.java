@@ -4,6 +4,7 @@ package org.rqlite.storage.gcs;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.RandomAccessFile;
 import java.net.URI;
@@ -21,6 +22,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
+import org.rqlite.api.storage.ResumingStream;
 import org.rqlite.api.storage.Storage;
 import org.rqlite.disco.config.JsonDocument;
 
@@ -118,10 +120,23 @@ record GcsStorage(GcsClient client, String bucket, String path) implements Stora
         // the bytes that the sum is of, whatever is uploaded meanwhile
         var query = "?alt=media&generation=" + encoded(GcsClient.required(facts.get(), "generation"));
         var answer = client.send(client.request(object(name) + query), Set.of(NOT_FOUND));
+        if (answer.statusCode() == NOT_FOUND) {
+            answer.body().close();
+            throw new IOException("the object was replaced while it was being read: try again");
+        }
+        var size = answer.headers().firstValueAsLong("Content-Length").orElse(-1);
+        var bytes = new ResumingStream(answer.body(), size, offset -> rest(object(name) + query, offset));
+        return Optional.of(new Content(bytes, facts.get().text("metadata", SUM)));
+    }
+
+    /// @param generation path and query of one generation of an object
+    private Optional<InputStream> rest(String generation, long offset) throws IOException {
+        var answer =
+                client.send(client.request(generation).header("Range", "bytes=" + offset + "-"), Set.of(NOT_FOUND));
         if (answer.statusCode() != NOT_FOUND)
-            return Optional.of(new Content(answer.body(), facts.get().text("metadata", SUM)));
+            return Optional.of(ResumingStream.at(answer.body(), answer.headers().firstValue("Content-Range"), offset));
         answer.body().close();
-        throw new IOException("the object was replaced while it was being read: try again");
+        return Optional.empty();
     }
 
     private Optional<JsonDocument> facts(String name) throws IOException {

@@ -4,11 +4,15 @@ package org.rqlite.storage.s3;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.rqlite.api.storage.ResumingStream;
 import org.rqlite.api.storage.Storage;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.exception.SdkException;
@@ -19,6 +23,7 @@ import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
 final class S3Storage implements Storage {
     private static final String INDEX = "x-rqlite-auto-backup-id"; // rqlite's
     private static final String SUM = "x-rqlite-sha256";
+    private static final Set<Integer> GONE = Set.of(404, 412, 416); // deleted, replaced, replaced by a shorter one
 
     private final S3Config config;
     private final ReentrantLock making = new ReentrantLock();
@@ -75,10 +80,32 @@ final class S3Storage implements Storage {
         try {
             var body = client().getObject(
                             request -> request.bucket(config.bucket()).key(key(name)));
-            return Optional.of(new Content(body, sum(body.response().metadata())));
+            var head = body.response();
+            var size = Objects.requireNonNullElse(head.contentLength(), -1L);
+            var bytes = head.eTag() == null
+                    ? body
+                    : new ResumingStream(body, size, offset -> rest(name, head.eTag(), offset));
+            return Optional.of(new Content(bytes, sum(head.metadata())));
         } catch (NoSuchKeyException _) {
             return Optional.empty();
         } catch (SdkException e) {
+            throw failure(e);
+        }
+    }
+
+    // by the ETag, because a version ID needs a permission of its own
+    private Optional<InputStream> rest(String name, String tag, long offset) throws IOException {
+        try {
+            var body = client().getObject(request ->
+                    request.bucket(config.bucket()).key(key(name)).ifMatch(tag).range("bytes=" + offset + "-"));
+            if (tag.equals(body.response().eTag()))
+                return Optional.of(ResumingStream.at(
+                        body, Optional.ofNullable(body.response().contentRange()), offset));
+            body.abort(); // this service ignores the condition
+            return Optional.empty();
+        } catch (SdkException e) {
+            if (e instanceof AwsServiceException refused && GONE.contains(refused.statusCode()))
+                return Optional.empty();
             throw failure(e);
         }
     }
