@@ -57,20 +57,9 @@ record AutoRestore(BackupSettings settings, Restore restore, RestoreReport repor
     /// @return false if the load was broken off
     private boolean load(int attempt) {
         var from = settings.catalog().location();
-        var start = System.nanoTime();
         LOG.log(Level.INFO, "auto-restore requested, initiating download from " + from);
         try {
-            restore.load(this::download);
-            report.restored();
-            LOG.log(Level.INFO, "node auto-restored successfully from " + from + " in " + since(start));
-            return true;
-        } catch (UncheckedIOException e) {
-            if (stopping.getAsBoolean()) return false;
-            var why = "failed to download auto-restore file " + from + ": " + e.getMessage();
-            report.failed(why);
-            if (!settings.download().continueOnFailure()) throw new BackupException(why);
-            LOG.log(Level.WARNING, why + ", continuing with node startup anyway");
-            return true;
+            return loadOrBeginEmpty(from);
         } catch (InvalidDatabaseException e) {
             throw new BackupException("failed to preload auto-restore data from " + from + ": " + e.getMessage()
                     + ": choose another backup, and check it with rqlited backup verify");
@@ -81,6 +70,26 @@ record AutoRestore(BackupSettings settings, Restore restore, RestoreReport repor
             LOG.log(Level.WARNING, "auto-restore was interrupted, the leader will try again: " + e.getMessage());
             return false;
         }
+    }
+
+    private boolean loadOrBeginEmpty(String from) {
+        var start = System.nanoTime();
+        try {
+            restore.load(this::download);
+            report.restored();
+            LOG.log(Level.INFO, "node auto-restored successfully from " + from + " in " + since(start));
+        } catch (UncheckedIOException e) {
+            if (stopping.getAsBoolean()) return false;
+            var why = "failed to download auto-restore file " + from + ": " + e.getMessage();
+            report.failed(why);
+            if (!settings.download().continueOnFailure()) throw new BackupException(why);
+            restore.fail();
+            LOG.log(
+                    Level.WARNING,
+                    why + ", continuing with node startup anyway; this cluster starts empty, and makes no automatic"
+                            + " backups to a location that holds earlier ones");
+        }
+        return true;
     }
 
     private void download(BackupSink sink) {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.backup;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -14,6 +16,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.UUID;
 import org.rqlite.api.storage.Storage;
 
 /// The backups in a storage, told from all else there by their names. Calls block: see [StorageCall].
@@ -24,6 +27,7 @@ public record Catalog(Storage storage, boolean stamped) implements AutoCloseable
     private static final System.Logger LOG = System.getLogger(Catalog.class.getName());
     private static final DateTimeFormatter STAMP =
             DateTimeFormatter.ofPattern("uuuuMMddHHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
+    private static final String OWNER_SUFFIX = ".cluster";
     private static final int STAMP_LENGTH = 14;
     private static final int LISTED_MAX = 200_000;
     private static final Duration SUMMARY_MAX = Duration.ofSeconds(18);
@@ -99,6 +103,25 @@ public record Catalog(Storage storage, boolean stamped) implements AutoCloseable
             LOG.log(Level.WARNING, "failed to read the checksum beside " + name + ": " + StorageCall.reason(e));
             return Optional.empty();
         }
+    }
+
+    /// Whether a cluster whose restore failed may write here. It takes a location without backups for itself.
+    boolean claim(UUID cluster) throws IOException {
+        var owner = storage.get(storage.name() + OWNER_SUFFIX);
+        if (owner.isPresent()) {
+            try (var text = owner.get().bytes()) {
+                var id = cluster.toString();
+                if (new String(text.readNBytes(id.length()), UTF_8).equals(id)) return true;
+            }
+        }
+        if (storage.find(storage.name()).isPresent() || newestStamped().isPresent()) return false;
+        handTo(cluster);
+        return true;
+    }
+
+    /// Lets a cluster whose restore failed replace and delete the backups here.
+    void handTo(UUID cluster) throws IOException {
+        storage.putText(storage.name() + OWNER_SUFFIX, cluster + "\n");
     }
 
     /// Deletes those that are not to be kept, the oldest first.

@@ -58,7 +58,10 @@ final class Uploader {
         try {
             if (spool.holdings().isBlank()) { // a cluster that has lost its disks must not overwrite its backup
                 report.skipped.increment();
-            } else if (spool.holdings().index() == known.index() && isStillThere(calledOff)) {
+                return true;
+            }
+            requireOwnLocation(calledOff);
+            if (spool.holdings().index() == known.index() && isStillThere(calledOff)) {
                 report.goodAsOf(now);
                 report.skipped.increment();
             } else {
@@ -71,6 +74,27 @@ final class Uploader {
             report.failed(StorageCall.reason(e));
             LOG.log(Level.WARNING, "failed to upload to " + catalog.location() + ": " + StorageCall.reason(e));
             return false;
+        }
+    }
+
+    /// A cluster whose restore failed leaves the backups alone that it could not read (S15). Even a new name would
+    /// hide them from the next restore. The storage is asked each time, because it may be another one by now: a
+    /// directory that was not mounted is empty.
+    private void requireOwnLocation(Supplier<Optional<String>> calledOff) throws IOException {
+        var cluster = spool.holdings().unrestoredCluster();
+        if (cluster.isEmpty()) return;
+        var suspended = "automatic backups are suspended, because this cluster started empty after a failed restore";
+        boolean own;
+        try {
+            own = new StorageCall(LOOK_MAX, calledOff).run(() -> catalog.claim(cluster.get()));
+        } catch (IOException e) {
+            throw new IOException(
+                    suspended + ", until it can list, read and write this location: " + e.getMessage(), e);
+        }
+        if (!own) {
+            throw new IOException(suspended + " and would replace the earlier backups: load or copy what you need from"
+                    + " them and then run rqlited backup resume -config FILE " + cluster.get()
+                    + " with the -auto-backup file, or give -auto-backup another location");
         }
     }
 

@@ -75,6 +75,14 @@ public sealed interface Entry {
     /// @param incarnation of the member meant
     record MemberRemoved(String id, UUID incarnation) implements RecordChange {}
 
+    /// How the automatic restore of a new cluster has ended (S15). From feature level [#LEVEL] on.
+    ///
+    /// @param failed true if the cluster begins empty although it was to be restored
+    record RestoreEnded(boolean failed) implements RecordChange {
+        /// The feature level that knows this entry.
+        public static final int LEVEL = 4;
+    }
+
     /// All members know a higher feature level (S5). Nothing if the level is as high already.
     ///
     /// @param level lowest that any member knows, at least 1

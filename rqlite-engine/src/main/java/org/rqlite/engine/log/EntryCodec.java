@@ -29,6 +29,7 @@ public final class EntryCodec {
     /// | 4 | virtual tables forget what was rolled back, and see changes to their shadow tables |
     /// | 4 | no write reads a table that differs from node to node, however it is hidden |
     /// | 4 | an entry that switches foreign keys; a column named `dbstat` |
+    /// | 4 | the entry that notes a failed automatic restore in the record |
     public static final int VERSION = 4;
 
     private static final int FIRST = 1; // of all kinds of entries that there are
@@ -43,6 +44,7 @@ public final class EntryCodec {
     private static final int LOAD = 8;
     private static final int CHECK = 9;
     private static final int FOREIGN_KEYS_SET = 10;
+    private static final int RESTORE_ENDED = 11;
 
     private EntryCodec() {}
 
@@ -72,6 +74,12 @@ public final class EntryCodec {
                 put(out, from);
                 yield out.toArray();
             }
+            case Entry.RecordChange change -> recordChange(change);
+        };
+    }
+
+    private static byte[] recordChange(Entry.RecordChange change) {
+        return switch (change) {
             case Entry.Founded founded -> {
                 var out = start(FOUNDED, 256);
                 RecordCodec.put(out, founded.record());
@@ -92,6 +100,11 @@ public final class EntryCodec {
             case Entry.LevelRaised raised -> {
                 var out = start(LEVEL_RAISED, 8);
                 out.putVar(raised.level());
+                yield out.toArray();
+            }
+            case Entry.RestoreEnded(var failed) -> {
+                var out = start(RESTORE_ENDED, 8);
+                out.putFlag(failed);
                 yield out.toArray();
             }
         };
@@ -152,6 +165,7 @@ public final class EntryCodec {
             case MEMBER_REMOVED -> new Entry.MemberRemoved(in.getText(), in.getUuid());
             case LEVEL_RAISED -> decodeLevel(in);
             case FOREIGN_KEYS_SET -> new Entry.ForeignKeysSet(in.getFlag());
+            case RESTORE_ENDED -> new Entry.RestoreEnded(in.getFlag());
             case CHECK -> new Entry.Check(getPosition(in));
             case LOAD -> new Entry.Load(in.getUuid(), in.getVar(), in.getLong());
             default -> throw new EntryFormatException("no kind of entry in version " + version + ": " + kind);
@@ -169,7 +183,7 @@ public final class EntryCodec {
     public static Optional<Entry.RecordChange> decodeRecordChange(ByteBuffer bytes) {
         if (bytes.remaining() < 2) return Optional.empty();
         return switch (bytes.get(bytes.position() + 1)) {
-            case FOUNDED, MEMBER_ANNOUNCED, MEMBER_REMOVED, LEVEL_RAISED, FOREIGN_KEYS_SET ->
+            case FOUNDED, MEMBER_ANNOUNCED, MEMBER_REMOVED, LEVEL_RAISED, FOREIGN_KEYS_SET, RESTORE_ENDED ->
                 Optional.of((Entry.RecordChange) decode(bytes));
             default -> Optional.empty();
         };

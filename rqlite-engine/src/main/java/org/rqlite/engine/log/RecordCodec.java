@@ -10,8 +10,9 @@ import org.rqlite.engine.log.ReplicatedRecord.Upload;
 /// The bytes of a [ReplicatedRecord], as the markers and the founding entry hold them: a version byte, then its
 /// parts.
 public final class RecordCodec {
-    private static final int VERSION = 2;
+    private static final int VERSION = 3;
     private static final int WITH_LAST_INSERT_ID = 2; // version of the record, and feature level
+    private static final int RESTORE_FAILED = 3; // this version says so by itself, and has no other new part
     private static final int MEMBER_SIZE_MIN = 22;
 
     private RecordCodec() {}
@@ -40,8 +41,9 @@ public final class RecordCodec {
     }
 
     static void put(ByteWriter out, ReplicatedRecord record) {
-        var keepsId = record.featureLevel() >= WITH_LAST_INSERT_ID;
-        out.put(keepsId ? WITH_LAST_INSERT_ID : 1);
+        var keepsId = record.featureLevel() >= WITH_LAST_INSERT_ID || record.restoreFailed();
+        if (record.restoreFailed()) out.put(RESTORE_FAILED);
+        else out.put(keepsId ? WITH_LAST_INSERT_ID : 1);
         out.putUuid(record.clusterId());
         out.putFlag(record.foreignKeysFlag());
         out.putVar(record.featureLevel());
@@ -77,7 +79,14 @@ public final class RecordCodec {
                 ? Optional.of(new Upload(in.getUuid(), in.getSmall(), in.getSmall()))
                 : Optional.<Upload>empty();
         return new ReplicatedRecord(
-                clusterId, foreignKeysFlag, featureLevel, connection, lastTimeMillis, members, upload);
+                clusterId,
+                foreignKeysFlag,
+                featureLevel,
+                connection,
+                lastTimeMillis,
+                members,
+                upload,
+                version == RESTORE_FAILED);
     }
 
     /// Writes one member.

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 /// @param lastTimeMillis time of the last request applied (S9)
 /// @param members sorted by id
 /// @param upload the chunked request under way, if any (S8)
+/// @param restoreFailed whether the cluster began empty because its automatic restore failed (S15)
 public record ReplicatedRecord(
         UUID clusterId,
         boolean foreignKeysFlag,
@@ -25,10 +26,23 @@ public record ReplicatedRecord(
         ConnectionState connection,
         long lastTimeMillis,
         List<Member> members,
-        Optional<Upload> upload) {
+        Optional<Upload> upload,
+        boolean restoreFailed) {
     /// Copies `members`.
     public ReplicatedRecord {
         members = List.copyOf(members);
+    }
+
+    /// The record of a cluster whose restore has not failed.
+    public ReplicatedRecord(
+            UUID clusterId,
+            boolean foreignKeysFlag,
+            int featureLevel,
+            ConnectionState connection,
+            long lastTimeMillis,
+            List<Member> members,
+            Optional<Upload> upload) {
+        this(clusterId, foreignKeysFlag, featureLevel, connection, lastTimeMillis, members, upload, false);
     }
 
     /// The record behind a change.
@@ -47,7 +61,17 @@ public record ReplicatedRecord(
                                 !member.id().equals(id) || !member.incarnation().equals(incarnation)));
             case Entry.ForeignKeysSet(var on) ->
                 new ReplicatedRecord(
-                        clusterId, on, featureLevel, connection.withForeignKeys(on), lastTimeMillis, members, upload);
+                        clusterId, on, featureLevel, connection.withForeignKeys(on), lastTimeMillis, members, upload, restoreFailed);
+            case Entry.RestoreEnded(var failed) ->
+                new ReplicatedRecord(
+                        clusterId,
+                        foreignKeysFlag,
+                        featureLevel,
+                        connection,
+                        lastTimeMillis,
+                        members,
+                        upload,
+                        failed);
             case Entry.LevelRaised(var level) ->
                 new ReplicatedRecord(
                         clusterId,
@@ -56,7 +80,8 @@ public record ReplicatedRecord(
                         connection,
                         lastTimeMillis,
                         members,
-                        upload);
+                        upload,
+                        restoreFailed);
         };
     }
 
@@ -68,7 +93,8 @@ public record ReplicatedRecord(
                 connection,
                 lastTimeMillis,
                 others.sorted(Comparator.comparing(Member::id)).toList(),
-                upload);
+                upload,
+                restoreFailed);
     }
 
     /// One member.

@@ -63,11 +63,11 @@ class EntryCodecTest {
     @Test
     void s5RecordOfALaterVersionNamesTheVersionNeeded() {
         var bytes = RecordCodec.encode(record());
-        bytes[0] = 3;
+        bytes[0] = 4;
 
         assertThatThrownBy(() -> RecordCodec.decode(bytes))
                 .isInstanceOf(UnknownEntryException.class)
-                .hasMessage("record of version 3 needs a later release, this one knows version 2");
+                .hasMessage("record of version 4 needs a later release, this one knows version 3");
     }
 
     @Test

@@ -24,7 +24,7 @@ final class RandomEntries {
     }
 
     Entry next() {
-        return switch (random.nextInt(10)) {
+        return switch (random.nextInt(11)) {
             case 0 -> new Entry.Abort(uuid());
             case 1 -> new Entry.Founded(record());
             case 2 -> new Entry.MemberAnnounced(member());
@@ -37,6 +37,7 @@ final class RandomEntries {
             case 6 -> new Entry.Load(uuid(), random.nextLong(1L << 40), random.nextLong());
             case 7 -> new Entry.Check(position());
             case 8 -> new Entry.ForeignKeysSet(random.nextBoolean());
+            case 9 -> new Entry.RestoreEnded(random.nextBoolean());
             default -> batch();
         };
     }
@@ -73,7 +74,8 @@ final class RandomEntries {
                 some(0, 4, this::member),
                 random.nextBoolean()
                         ? Optional.of(new ReplicatedRecord.Upload(uuid(), random.nextInt(9), random.nextInt(10, 400)))
-                        : Optional.empty());
+                        : Optional.empty(),
+                random.nextBoolean());
     }
 
     ReplicatedRecord.Member member() {

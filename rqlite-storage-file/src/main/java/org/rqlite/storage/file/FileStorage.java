@@ -80,6 +80,7 @@ record FileStorage(Path folder, String name) implements Storage {
 
     @Override
     public void putText(String object, String text) throws IOException {
+        Files.createDirectories(folder);
         write(object, out -> out.write(text.getBytes(UTF_8)));
     }
 

@@ -347,6 +347,13 @@ public final class EntryApplier {
     private static ReplicatedRecord with(
             ReplicatedRecord r, ConnectionState connection, long timeMillis, Optional<ReplicatedRecord.Upload> upload) {
         return new ReplicatedRecord(
-                r.clusterId(), r.foreignKeysFlag(), r.featureLevel(), connection, timeMillis, r.members(), upload);
+                r.clusterId(),
+                r.foreignKeysFlag(),
+                r.featureLevel(),
+                connection,
+                timeMillis,
+                r.members(),
+                upload,
+                r.restoreFailed());
     }
 }

@@ -105,6 +105,8 @@ public final class LogListing {
                 other(at, "cluster", "node " + member.id() + " is at " + member.raftAddress());
             case Entry.MemberRemoved removed -> other(at, "cluster", "node " + removed.id() + " is removed");
             case Entry.ForeignKeysSet(var on) -> other(at, "cluster", "-fk=" + on);
+            case Entry.RestoreEnded(var failed) ->
+                other(at, "cluster", failed ? "restore failed" : "restore succeeded");
             case Entry.LevelRaised(var level) -> other(at, "cluster", "feature level " + level);
         };
     }

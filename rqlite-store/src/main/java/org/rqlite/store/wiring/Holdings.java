@@ -3,6 +3,8 @@ package org.rqlite.store.wiring;
 
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.UUID;
+import org.rqlite.engine.log.ReplicatedRecord;
 import org.rqlite.engine.sqlite.SqliteEngine;
 import org.rqlite.store.disk.DatabaseFolder;
 import org.rqlite.store.raft.RaftNode;
@@ -35,6 +37,13 @@ public final class Holdings {
     /// @return false also if all tables were dropped
     public boolean isBlank() {
         return engine.isBlank();
+    }
+
+    /// The cluster, if it began empty because its automatic restore failed.
+    ///
+    /// @return its ID; empty for every other cluster
+    public Optional<UUID> unrestoredCluster() {
+        return raft.applied().record().filter(ReplicatedRecord::restoreFailed).map(ReplicatedRecord::clusterId);
     }
 
     /// A folder for files that are needed for a while.

@@ -2,9 +2,14 @@
 package org.rqlite.store.wiring;
 
 import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
 import org.rqlite.api.DatabaseException;
 import org.rqlite.api.DatabaseSource;
+import org.rqlite.api.NotLeaderException;
+import org.rqlite.api.OverloadedException;
 import org.rqlite.api.RefusedException;
+import org.rqlite.engine.log.Entry;
+import org.rqlite.engine.log.ReplicatedRecord;
 import org.rqlite.engine.sqlite.SqliteEngine;
 import org.rqlite.store.load.LocalLoads;
 import org.rqlite.store.raft.RaftNode;
@@ -17,6 +22,8 @@ import org.rqlite.store.read.ReadLevels;
 /// [#end()]. For one thread.
 public final class Restore {
     private static final Duration ANSWER_MAX = Duration.ofSeconds(2);
+    private static final Duration NOTING_MAX = Duration.ofSeconds(10);
+    private static final Duration PAUSE = Duration.ofMillis(10);
 
     private final RaftNode node;
     private final SqliteEngine engine;
@@ -74,6 +81,36 @@ public final class Restore {
                 file -> loads.load(file, () -> {
                     if (hasData()) throw new RefusedException("the cluster has data");
                 }));
+        // an earlier leader has failed, and was replaced before it served
+        if (hasFailed()) node.proposer().propose(new Entry.RestoreEnded(false));
+    }
+
+    /// Notes in the log that the cluster begins empty, so that no later leader replaces the backups that could not be
+    /// read. To be called before [#end()]; blocks for ten seconds at most.
+    ///
+    /// @throws DatabaseException if it may not be noted
+    public void fail() {
+        var end = System.nanoTime() + NOTING_MAX.toNanos();
+        var proposed = false;
+        while (!hasFailed()) {
+            if (!node.isReadyLeader()) throw new NotLeaderException();
+            if (hasData()) throw new RefusedException("the cluster has data");
+            int level =
+                    node.applied().record().map(ReplicatedRecord::featureLevel).orElse(1);
+            if (!proposed && level >= Entry.RestoreEnded.LEVEL) {
+                node.proposer().propose(new Entry.RestoreEnded(true));
+                proposed = true;
+            }
+            if (System.nanoTime() - end > 0) {
+                throw new OverloadedException("the cluster cannot note that its restore failed, which would protect the"
+                        + " backups: check that all nodes are running, and that they have this version");
+            }
+            LockSupport.parkNanos(PAUSE.toNanos());
+        }
+    }
+
+    private boolean hasFailed() {
+        return node.applied().record().filter(ReplicatedRecord::restoreFailed).isPresent();
     }
 
     /// Lets the node serve.
