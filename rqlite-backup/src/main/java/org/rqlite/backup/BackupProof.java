@@ -45,8 +45,8 @@ public record BackupProof(BackupSource source, Duration timeout, Path scratch, P
                 var done = StorageCall.within(timeout).run(() -> fetch(fetching, file));
                 output.println("backup       " + done.location());
                 output.println("size         " + done.storedBytes() + " bytes, the database has " + Files.size(file));
-                output.println(
-                        "sha256       " + done.sha256().map(sum -> "ok, " + sum).orElse("not checked, none is stored"));
+                output.println("sha256       "
+                        + done.sha256().map(sum -> "ok, " + sum).orElse("not checked, none is stored for this backup"));
                 tell(Inspection.of(file).rows());
             } finally {
                 Files.deleteIfExists(file);

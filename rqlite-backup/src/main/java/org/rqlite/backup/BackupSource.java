@@ -57,15 +57,18 @@ public record BackupSource(Map<String, StorageProvider> kinds) {
             var url = new URI(place);
             var shown = place.replaceFirst("//[^/]*@", "//").replaceFirst("[?#].*", "");
             var sum = Optional.<String>empty();
+            var sumMillis = 0L;
             if (url.getQuery() == null) { // a signed URL is good for one object
                 var beside = connect(new URI(place + Storage.SUM_SUFFIX));
                 if (beside.getResponseCode() == HttpURLConnection.HTTP_OK) sum = Sha256.read(beside.getInputStream());
+                sumMillis = beside.getLastModified();
                 beside.disconnect();
             }
             var answer = connect(url);
             if (answer.getResponseCode() != HttpURLConnection.HTTP_OK)
                 throw new IOException(shown + " answers with status " + answer.getResponseCode());
-            return new Download(shown, resuming(url, answer), sum);
+            var binding = answer.getLastModified() <= sumMillis;
+            return new Download(shown, resuming(url, answer), sum.map(text -> new Download.Sum(text, binding)));
         } catch (URISyntaxException e) {
             throw new IOException("the URL is malformed: " + e.getReason());
         }

@@ -91,14 +91,22 @@ public record Catalog(Storage storage, boolean stamped) implements AutoCloseable
         var location = storage.location(name);
         var content = storage.get(name)
                 .orElseThrow(() -> new IOException("there is no backup, with or without a timestamp: check the name"));
-        return new Download(location, content.bytes(), content.sha256().or(() -> sumBeside(name)));
+        var own = content.sha256().map(sum -> new Download.Sum(sum, true));
+        return new Download(location, content.bytes(), own.or(() -> sumBeside(name)));
     }
 
-    /// For a backup that was copied here, and has lost its metadata on the way.
-    private Optional<String> sumBeside(String name) {
+    /// For a backup that was copied here, and has lost its metadata on the way. Whoever writes over a backup
+    /// leaves the checksum of the old one, so it binds only if it is the younger object.
+    private Optional<Download.Sum> sumBeside(String name) {
         try {
             var line = storage.get(name + Storage.SUM_SUFFIX);
-            return line.isEmpty() ? Optional.empty() : Sha256.read(line.get().bytes());
+            if (line.isEmpty()) return Optional.empty();
+            var sha256 = Sha256.read(line.get().bytes());
+            var made = storage.find(name + Storage.SUM_SUFFIX)
+                    .map(Storage.Stored::time)
+                    .orElse(Instant.MIN);
+            var binding = storage.lastChange(name).filter(made::isAfter).isPresent();
+            return sha256.map(sum -> new Download.Sum(sum, binding));
         } catch (IOException e) { // permissions that were written for rqlite may name the one object alone
             LOG.log(Level.WARNING, "failed to read the checksum beside " + name + ": " + StorageCall.reason(e));
             return Optional.empty();

@@ -7,26 +7,35 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
+import java.lang.System.Logger.Level;
 import java.security.DigestInputStream;
 import java.util.Optional;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 import org.rqlite.api.BackupSink;
 import org.rqlite.api.InvalidDatabaseException;
+import org.rqlite.api.storage.Storage;
 
 /// A backup that is being read.
 ///
 /// @param location for people
 /// @param bytes as stored
-/// @param sha256 that they must have; empty if none was stored
-record Download(String location, InputStream bytes, Optional<String> sha256) {
+/// @param sum that is stored for them; empty if there is none
+record Download(String location, InputStream bytes, Optional<Sum> sum) {
+    private static final System.Logger LOG = System.getLogger(Download.class.getName());
     private static final int PIECE_BYTES = 64 << 10;
+
+    /// A stored checksum.
+    ///
+    /// @param sha256 in lower-case hex
+    /// @param binding false if the backup may have been replaced since: then a difference is no sign of damage
+    record Sum(String sha256, boolean binding) {}
 
     /// What was read.
     ///
     /// @param location for people
     /// @param storedBytes before unpacking
-    /// @param sha256 that they have, if one was stored
+    /// @param sha256 that they have, if it was stored
     record Done(String location, long storedBytes, Optional<String> sha256) {}
 
     /// Hands the database over, unpacked if it is packed, and closes the stream.
@@ -46,13 +55,22 @@ record Download(String location, InputStream bytes, Optional<String> sha256) {
             } catch (ZipException | EOFException e) {
                 throw new InvalidDatabaseException("its gzip is damaged or cut off, " + StorageCall.reason(e));
             }
-            var actual = Sha256.text(stored.getMessageDigest());
-            if (!sha256.orElse(actual).equals(actual)) {
-                throw new InvalidDatabaseException(
-                        "it fails its checksum, expected=" + sha256.orElseThrow() + " actual=" + actual);
-            }
-            return new Done(location, stored.size, sha256);
+            return new Done(location, stored.size, confirmed(Sha256.text(stored.getMessageDigest()), packed));
         }
+    }
+
+    /// @param packed whether the bytes have passed the CRC of gzip, which damaged ones do not
+    private Optional<String> confirmed(String actual, boolean packed) {
+        if (sum.isEmpty() || sum.get().sha256().equals(actual)) return sum.map(Sum::sha256);
+        if (sum.get().binding() && !packed) {
+            throw new InvalidDatabaseException(
+                    "it fails its checksum, expected=" + sum.get().sha256() + " actual=" + actual
+                            + " (if you replaced the backup yourself, delete its " + Storage.SUM_SUFFIX + " file)");
+        }
+        LOG.log(
+                Level.WARNING,
+                "ignoring the stored checksum of " + location + ", which was made for a backup that has been replaced");
+        return Optional.empty();
     }
 
     private static final class Summed extends DigestInputStream {

@@ -3,16 +3,22 @@ package org.rqlite.backup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
 import java.time.Instant;
+import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CatalogTest {
     private static final Instant NOW = Instant.parse("2026-03-10T12:00:00Z");
@@ -74,6 +80,49 @@ class CatalogTest {
         Files.delete(folder.resolve("db"));
 
         assertThat(restored(plain)).isEqualTo(NEW);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aChecksumDoesNotCountForWhatWasWrittenOrMovedOverItsBackup(boolean ofARelease) throws IOException {
+        var older = Files.writeString(folder.resolve("older"), "moved");
+        Files.setLastModifiedTime(older, FileTime.from(Instant.EPOCH));
+
+        store("ours", ofARelease);
+        Files.writeString(folder.resolve(NEW), "over");
+        assertThat(restored(catalog)).isEqualTo("over");
+        assertThat(catalog.newest().orElseThrow().stored().sha256()).isEmpty();
+
+        store("ours", ofARelease);
+        Files.move(older, folder.resolve(NEW), StandardCopyOption.REPLACE_EXISTING);
+        assertThat(restored(catalog)).isEqualTo("moved");
+    }
+
+    @Test
+    void aBackupThatChangedWithoutBeingWrittenIsRefused() throws IOException {
+        store("ours", false);
+        var time = Files.getLastModifiedTime(folder.resolve(NEW));
+
+        Files.setLastModifiedTime(Files.writeString(folder.resolve(NEW), "0urs"), time);
+        assertThatThrownBy(() -> restored(catalog)).hasMessageContaining("it fails its checksum");
+
+        Files.writeString(folder.resolve(NEW + ".sha256"), sumOf("ours")); // as a release writes it: after the backup
+        assertThatThrownBy(() -> restored(catalog)).hasMessageContaining("it fails its checksum");
+    }
+
+    /// Stores a backup and its checksum, and waits until the file system's clock has moved on.
+    private void store(String content, boolean ofARelease) throws IOException {
+        Files.writeString(folder.resolve(NEW), content);
+        var sum = folder.resolve(NEW + ".sha256");
+        if (ofARelease) Files.writeString(sum, sumOf(content));
+        else catalog.storage().putText(NEW + ".sha256", sumOf(content));
+        var clock = folder.resolve("clock");
+        do Files.writeString(clock, "tick");
+        while (Files.getLastModifiedTime(clock).compareTo(Files.getLastModifiedTime(sum)) <= 0);
+    }
+
+    private static String sumOf(String content) {
+        return Sha256.line(HexFormat.of().formatHex(Sha256.digest().digest(content.getBytes(UTF_8))), NEW);
     }
 
     private static String restored(Catalog from) throws IOException {

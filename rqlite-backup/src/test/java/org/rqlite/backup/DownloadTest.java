@@ -29,17 +29,29 @@ class DownloadTest {
     }
 
     @Test
-    void everyChangedByteAndEveryCutIsDamage() throws IOException {
+    void noChangedByteAndNoCutGivesOtherData() throws IOException {
         var stored = packed();
         for (var at = 0; at < stored.length; at++) {
             var changed = stored.clone();
             changed[at]++;
             for (var damaged : List.of(changed, Arrays.copyOf(stored, at))) {
-                assertThatThrownBy(() -> unpacked(new ByteArrayInputStream(damaged), stored))
-                        .as("byte %d", at)
-                        .isInstanceOf(InvalidDatabaseException.class);
+                try { // gzip's header has bytes that mean nothing, such as a time
+                    assertThat(unpacked(new ByteArrayInputStream(damaged), stored))
+                            .as("byte %d", at)
+                            .isEqualTo(TEXT);
+                } catch (InvalidDatabaseException _) { // refused
+                }
             }
         }
+    }
+
+    @Test
+    void aChangedByteWithoutGzipFailsTheChecksum() {
+        var changed = TEXT.getBytes(UTF_8);
+        changed[5000]++;
+
+        assertThatThrownBy(() -> unpacked(new ByteArrayInputStream(changed), TEXT.getBytes(UTF_8)))
+                .hasMessageContaining("it fails its checksum");
     }
 
     @Test
@@ -58,7 +70,8 @@ class DownloadTest {
         new Download(
                         "here",
                         in,
-                        Optional.of(HexFormat.of().formatHex(Sha256.digest().digest(original))))
+                        Optional.of(new Download.Sum(
+                                HexFormat.of().formatHex(Sha256.digest().digest(original)), true)))
                 .unpack(plain::write);
         return plain.toString(UTF_8);
     }

@@ -89,6 +89,16 @@ public interface Storage extends AutoCloseable {
     /// @throws IOException if the storage does not tell
     Optional<Stored> find(String name) throws IOException;
 
+    /// When a name last came to stand for other bytes. A storage whose objects keep their time when they are moved or
+    /// copied overrides this.
+    ///
+    /// @param name of the object
+    /// @return empty if there is none
+    /// @throws IOException if the storage does not tell
+    default Optional<Instant> lastChange(String name) throws IOException {
+        return find(name).map(Stored::time);
+    }
+
     /// Begins to read an object. A storage behind a network should return a [ResumingStream].
     ///
     /// @param name of the object

@@ -28,7 +28,7 @@ import software.amazon.awssdk.services.sts.StsClient;
 import software.amazon.awssdk.services.sts.model.Credentials;
 
 /// Against a real MinIO. The sources of credentials are tried with the image: only there the SDK is a module.
-class S3StorageIT extends StorageContract {
+class S3StorageIT extends RemoteStorageContract {
     private static Minio minio;
 
     @BeforeAll
@@ -48,6 +48,34 @@ class S3StorageIT extends StorageContract {
     @Override
     Storage in(String folder) {
         return new S3StorageProvider().open(settings(folder));
+    }
+
+    @Override
+    Storage in(String folder, String endpoint) {
+        return new S3StorageProvider().open(settings(folder).with("endpoint", endpoint));
+    }
+
+    @Override
+    int port() {
+        return minio.port();
+    }
+
+    @Test
+    void aBackupThatAnotherProgramWroteOverOursIsNotHeldToOurChecksum() throws IOException {
+        try (var storage = in("over")) {
+            storage.put(NAME, copy(10));
+            storage.putText(NAME + Storage.SUM_SUFFIX, copy(10).sha256());
+        }
+        minio.client()
+                .putObject(
+                        request -> request.bucket(Minio.BUCKET).key("over/" + NAME),
+                        LoadFile.make(home.resolve("other"), "theirs", 1).file());
+
+        var ended =
+                Rqlited.verify("-config", Rqlited.settings(home, Rqlited.inBucket(minio.endpoint(), "over/" + NAME)));
+
+        assertThat(ended.said()).contains("ignoring the stored checksum", "100  theirs");
+        assertThat(ended.status()).isZero();
     }
 
     private static Given settings(String folder) {

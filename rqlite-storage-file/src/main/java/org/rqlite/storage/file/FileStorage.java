@@ -12,6 +12,8 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -95,12 +97,21 @@ record FileStorage(Path folder, String name) implements Storage {
                 content.to(Channels.newOutputStream(file));
                 file.force(true);
             }
+            if (object.endsWith(SUM_SUFFIX)) bind(temporary, object.substring(0, object.lastIndexOf(SUM_SUFFIX)));
             // two files cannot change at once: a crash may leave a backup without a sum, but never with another's
             if (Files.deleteIfExists(folder.resolve(object + SUM_SUFFIX))) forceFolder();
             Files.move(temporary, folder.resolve(object), StandardCopyOption.ATOMIC_MOVE);
             forceFolder();
         } finally {
             Files.deleteIfExists(temporary);
+        }
+    }
+
+    /// Gives a checksum the time of its backup, by which the two are known to belong together, also in a copy.
+    private void bind(Path sum, String object) {
+        try {
+            Files.setLastModifiedTime(sum, Files.getLastModifiedTime(folder.resolve(object)));
+        } catch (IOException _) { // some mounts set no times: the checksum then counts because it is the younger file
         }
     }
 
@@ -130,8 +141,22 @@ record FileStorage(Path folder, String name) implements Storage {
         }
     }
 
+    // `mv` and `cp -p` keep the time of modification, but not this one
+    @Override
+    public Optional<Instant> lastChange(String object) throws IOException {
+        try {
+            return Optional.of(((FileTime) Files.getAttribute(folder.resolve(object), "unix:ctime")).toInstant());
+        } catch (NoSuchFileException _) {
+            return Optional.empty();
+        }
+    }
+
+    /// The checksum beside a file, unless the file may have been replaced since.
     private Optional<String> sum(String object) throws IOException {
         try (var text = Files.newInputStream(folder.resolve(object + SUM_SUFFIX))) {
+            var made = Files.getLastModifiedTime(folder.resolve(object + SUM_SUFFIX));
+            var bound = made.equals(Files.getLastModifiedTime(folder.resolve(object)));
+            if (!bound && lastChange(object).filter(made.toInstant()::isBefore).isPresent()) return Optional.empty();
             return Optional.of(new String(text.readNBytes(SUM_LENGTH), UTF_8))
                     .filter(sum -> sum.matches("[0-9a-f]{64}"));
         } catch (NoSuchFileException _) {
