@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import org.jspecify.annotations.NullMarked;
 
-/// Automatic backup and restore, and the verification of a backup. The kinds of storage are handed in.
+/// Automatic backup and restore, and the commands on backups. The kinds of storage are handed in.
 @NullMarked
 module org.rqlite.backup {
     requires transitive org.rqlite.api;

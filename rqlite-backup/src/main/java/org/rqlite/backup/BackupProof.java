@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicLong;
-import org.rqlite.api.BackupSink;
+import java.util.function.BiConsumer;
 import org.rqlite.api.DatabaseException;
 import org.rqlite.api.Loads;
 import org.rqlite.api.SinkClosedException;
@@ -21,33 +21,30 @@ import org.rqlite.store.inspect.Inspection;
 /// @param scratch a folder with room for the database
 /// @param output takes a line for each check that was passed, and for each table
 public record BackupProof(BackupSource source, Duration timeout, Path scratch, PrintStream output) {
-    /// Of the backup that a restore with these settings would take.
+    /// Checks a backup and prints its tables.
     ///
     /// @throws BackupException if it is missing, damaged or empty
-    public void ofSettings(Path file) {
-        run(sink -> source.ofSettings(file, sink));
+    public void verify(BackupPlace place) {
+        use(place, (_, inspection) -> tell(inspection.rows()));
     }
 
-    /// The same for a path or URL.
-    public void at(String place) {
-        run(sink -> source.at(place, sink));
-    }
-
-    private interface Fetching {
-        Download.Done into(BackupSink sink) throws IOException;
-    }
-
-    private void run(Fetching fetching) {
+    /// Checks a backup and hands it over.
+    ///
+    /// @param user takes the database file, which is deleted afterwards
+    /// @throws BackupException if it is missing or damaged
+    void use(BackupPlace place, BiConsumer<Path, Inspection> user) {
         try {
             var file = Files.createTempFile(scratch, "rqlite-verify-", ".sqlite");
             file.toFile().deleteOnExit(); // also after Ctrl-C
             try {
-                var done = StorageCall.within(timeout).run(() -> fetch(fetching, file));
+                var done = StorageCall.within(timeout).run(() -> fetch(place, file));
                 output.println("backup       " + done.location());
                 output.println("size         " + done.storedBytes() + " bytes, the database has " + Files.size(file));
                 output.println("sha256       "
                         + done.sha256().map(sum -> "ok, " + sum).orElse("not checked, none is stored for this backup"));
-                tell(Inspection.of(file).rows());
+                var inspection = Inspection.of(file);
+                output.println("quick_check  ok");
+                user.accept(file, inspection);
             } finally {
                 Files.deleteIfExists(file);
             }
@@ -56,10 +53,10 @@ public record BackupProof(BackupSource source, Duration timeout, Path scratch, P
         }
     }
 
-    private static Download.Done fetch(Fetching fetching, Path file) throws IOException {
+    private Download.Done fetch(BackupPlace place, Path file) throws IOException {
         var size = new AtomicLong();
         try (var out = Files.newOutputStream(file)) {
-            return fetching.into((bytes, offset, length) -> {
+            return source.read(place, (bytes, offset, length) -> {
                 if (size.addAndGet(length) > Loads.BYTES_MAX)
                     throw new SinkClosedException("it is larger than the 64 GB that can be restored");
                 try {
@@ -74,7 +71,6 @@ public record BackupProof(BackupSource source, Duration timeout, Path scratch, P
 
     private void tell(SortedMap<String, Long> tables) {
         var rows = tables.values().stream().mapToLong(Long::longValue).sum();
-        output.println("quick_check  ok");
         output.println("tables       " + tables.size());
         output.println("rows         " + rows);
         tables.forEach((name, count) -> output.printf("%11s  %s%n", count, name.replaceAll("\\p{Cc}", "?")));

@@ -8,11 +8,16 @@ import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.UUID;
+import java.util.concurrent.Callable;
 import org.rqlite.api.BackupSink;
 import org.rqlite.api.storage.ResumingStream;
 import org.rqlite.api.storage.Storage;
@@ -23,32 +28,77 @@ import org.rqlite.api.storage.StorageSettings;
 ///
 /// @param kinds of storage, by type
 public record BackupSource(Map<String, StorageProvider> kinds) {
+    private static final String WEB = "https?://.*";
     private static final int SILENCE_MILLIS_MAX = 60_000;
 
-    /// Reads the backup that a restore with these settings would take.
-    Download.Done ofSettings(Path file, BackupSink sink) throws IOException {
-        return read(SettingsFile.read(file, SettingsFile.Use.VERIFY, kinds).catalog(), sink);
+    /// Reads a backup.
+    Download.Done read(BackupPlace place, BackupSink sink) throws IOException {
+        if (place instanceof BackupPlace.Address(var text) && text.matches(WEB))
+            return ofWeb(text).unpack(sink);
+        var name = place instanceof BackupPlace.Configured configured ? configured.name() : Optional.<String>empty();
+        if (name.filter(given -> given.contains("/")).isPresent())
+            throw new IOException("with -config, give a name as rqlited backup list prints it, not a path");
+        return with(place, catalog -> (name.isPresent() ? catalog.open(name.get()) : catalog.open()).unpack(sink));
     }
 
-    /// Reads the backup at a path or URL.
-    Download.Done at(String place, BackupSink sink) throws IOException {
-        if (place.matches("https?://.*")) return ofWeb(place).unpack(sink);
+    /// Describes the backups in a storage, one a line, the oldest first.
+    ///
+    /// @throws BackupException if there are none, or the storage does not tell
+    public List<String> list(BackupPlace place, Duration timeout) {
+        return call(timeout, () -> with(place, Catalog::listing));
+    }
+
+    /// Lets a cluster whose restore failed replace and delete the backups in a storage.
+    ///
+    /// @return where they are
+    /// @throws BackupException if the storage refuses
+    public String resume(BackupPlace place, UUID cluster, Duration timeout) {
+        return call(
+                timeout,
+                () -> with(place, catalog -> {
+                    catalog.handTo(cluster);
+                    return catalog.location();
+                }));
+    }
+
+    private static <T> T call(Duration timeout, Callable<T> work) {
+        try {
+            return StorageCall.within(timeout).run(work);
+        } catch (IOException e) {
+            throw new BackupException(StorageCall.reason(e));
+        }
+    }
+
+    private interface Use<T> {
+        T of(Catalog catalog) throws IOException;
+    }
+
+    private <T> T with(BackupPlace place, Use<T> use) throws IOException {
+        var catalog = switch (place) {
+            case BackupPlace.Configured configured ->
+                SettingsFile.read(configured.settings(), SettingsFile.Use.VERIFY, kinds)
+                        .catalog();
+            case BackupPlace.Address(var text) -> at(text);
+        };
+        try (catalog) {
+            return use.of(catalog);
+        } catch (IOException e) {
+            throw new IOException(catalog.location() + ": " + StorageCall.reason(e), e);
+        }
+    }
+
+    private Catalog at(String place) throws IOException {
+        if (place.matches(WEB)) throw new IOException("a web server does not list its backups: give -config");
+        if (!place.contains("://") && Files.isDirectory(Path.of(place)))
+            throw new IOException(place + " is a directory: add the name of the backup, with or without its timestamp");
         var url = place.contains("://") ? place : "file://" + Path.of(place).toAbsolutePath();
         for (var kind : kinds.values()) {
             var settings = kind.settingsOf(url);
-            if (settings.isPresent()) return read(new Catalog(kind.open(new OfUrl(settings.get())), false), sink);
+            if (settings.isPresent()) return new Catalog(kind.open(new OfUrl(settings.get())), false);
         }
         throw new IOException(
                 "no storage type supports this URL, this installation has " + new TreeSet<>(kinds.keySet())
                         + ": give a path, s3://BUCKET/KEY, gs://BUCKET/NAME or https://HOST/PATH");
-    }
-
-    private static Download.Done read(Catalog catalog, BackupSink sink) throws IOException {
-        try (catalog) {
-            return catalog.open().unpack(sink);
-        } catch (IOException e) {
-            throw new IOException(catalog.location() + ": " + StorageCall.reason(e), e);
-        }
     }
 
     // user, password and query may be secrets

@@ -12,9 +12,12 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import org.rqlite.api.storage.Storage;
@@ -27,6 +30,7 @@ public record Catalog(Storage storage, boolean stamped) implements AutoCloseable
     private static final System.Logger LOG = System.getLogger(Catalog.class.getName());
     private static final DateTimeFormatter STAMP =
             DateTimeFormatter.ofPattern("uuuuMMddHHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
+    private static final String NONE = "there is no backup, with or without a timestamp: check the name";
     private static final String OWNER_SUFFIX = ".cluster";
     private static final int STAMP_LENGTH = 14;
     private static final int LISTED_MAX = 200_000;
@@ -85,12 +89,31 @@ public record Catalog(Storage storage, boolean stamped) implements AutoCloseable
                 .orElse("no backup yet at " + location());
     }
 
-    /// Begins to read that one.
+    /// A line for each backup with its time and name, the oldest first.
+    List<String> listing() throws IOException {
+        var times = new TreeMap<String, Instant>();
+        for (var name : stampedNames()) times.put(name, timeOf(name).orElseThrow());
+        storage.find(storage.name()).ifPresent(plain -> times.put(storage.name(), plain.time()));
+        if (times.isEmpty()) throw new IOException(NONE);
+        var chosen = toRestore();
+        return times.entrySet().stream()
+                .sorted(Map.Entry.comparingByValue())
+                .map(backup -> backup.getValue().truncatedTo(ChronoUnit.SECONDS) + "  " + backup.getKey()
+                        + (backup.getKey().equals(chosen) ? "  (default)" : ""))
+                .toList();
+    }
+
+    /// Begins to read the one to restore.
     Download open() throws IOException {
-        var name = toRestore();
+        return open(toRestore());
+    }
+
+    /// Begins to read the backup of a name.
+    Download open(String name) throws IOException {
         var location = storage.location(name);
         var content = storage.get(name)
-                .orElseThrow(() -> new IOException("there is no backup, with or without a timestamp: check the name"));
+                .orElseThrow(
+                        () -> new IOException(name.equals(storage.name()) ? NONE : "there is no backup named " + name));
         var own = content.sha256().map(sum -> new Download.Sum(sum, true));
         return new Download(location, content.bytes(), own.or(() -> sumBeside(name)));
     }

@@ -112,7 +112,7 @@ final class SqlDump {
         return texts;
     }
 
-    private static String quoted(String name) {
+    static String quoted(String name) {
         return '"' + name.replace("\"", "\"\"") + '"';
     }
 }

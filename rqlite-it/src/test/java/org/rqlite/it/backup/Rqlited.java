@@ -55,6 +55,11 @@ final class Rqlited {
     }
 
     static Command.Ended verify(Map<String, String> environment, String... arguments) {
+        return backup("verify", environment, arguments);
+    }
+
+    /// Runs a command of `rqlited backup`.
+    static Command.Ended backup(String command, Map<String, String> environment, String... arguments) {
         var all = new TreeMap<>(Minio.SEALED);
         all.putAll(Map.of(
                 "PATH",
@@ -68,7 +73,7 @@ final class Rqlited {
         all.putAll(environment);
         var words = new ArrayList<>(List.of("env", "-i"));
         all.forEach((name, value) -> words.add(name + "=" + value));
-        words.addAll(List.of(TestNode.launcher().toString(), "backup", "verify"));
+        words.addAll(List.of(TestNode.launcher().toString(), "backup", command));
         words.addAll(List.of(arguments));
         return Command.ended(Duration.ofMinutes(2), Map.of(), words);
     }

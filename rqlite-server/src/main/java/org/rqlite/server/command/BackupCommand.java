@@ -2,17 +2,25 @@
 package org.rqlite.server.command;
 
 import java.io.PrintStream;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Consumer;
 import org.rqlite.api.text.GoDuration;
 import org.rqlite.backup.BackupException;
+import org.rqlite.backup.BackupPlace;
 import org.rqlite.backup.BackupProof;
 import org.rqlite.backup.BackupSource;
+import org.rqlite.backup.TableRestore;
+import org.rqlite.formation.join.ApiClient;
+import org.rqlite.security.Credentials;
+import org.rqlite.security.SecurityFileException;
+import org.rqlite.security.Tls;
+import org.rqlite.security.TlsConfig;
 import org.rqlite.server.logging.LogConfig;
 import org.rqlite.server.logging.LogFormat;
 import org.rqlite.server.logging.Logging;
@@ -20,67 +28,163 @@ import org.rqlite.server.logging.RaftLogLevel;
 import org.rqlite.server.node.StartException;
 import org.rqlite.server.process.ExitCode;
 
-/// `rqlited backup verify`: whether a backup could be restored, and what it holds.
+/// `rqlited backup`: lists and verifies backups, restores tables from one, and ends a suspension of backups.
 ///
 /// @param arguments behind the first word
 /// @param output takes what was found
 /// @param error takes what is wrong
 record BackupCommand(List<String> arguments, PrintStream output, PrintStream error) {
     private static final String USAGE = """
-            usage: rqlited backup verify [-timeout DURATION] FILE|URL
-                   rqlited backup verify [-timeout DURATION] -config FILE
-
-            Downloads a backup into TMPDIR, checks its SHA-256, runs PRAGMA quick_check, and prints its tables with
-            their row counts. It does not need a running node, and it changes nothing.
-              FILE|URL   a path, s3://BUCKET/KEY, gs://BUCKET/NAME or https://HOST/PATH; credentials come from
-                         the environment
-              -config    an -auto-backup or -auto-restore file; checks the backup that a restore would use
-              -timeout   time limit for the download (default 1h)
-
-            The exit status is 0 if the backup is intact and holds rows, and 1 otherwise.
+            usage: rqlited backup verify BACKUP
+                   rqlited backup list FILE|URL|-config FILE
+                   rqlited backup restore -to URL -table NAME [-table NAME ...] [-replace] BACKUP
+                   rqlited backup resume -config FILE CLUSTER-ID
+            verify   downloads a backup into TMPDIR, checks its SHA-256, runs PRAGMA quick_check, and prints its
+                     tables with their row counts; it fails if the backup is damaged or holds no rows
+            list     prints the times and names of the stored backups, the oldest first
+            restore  copies tables with their indexes and triggers from a backup into a running cluster, all of
+                     them in one transaction, and changes no other table
+            resume   lets a cluster that started empty after a failed restore replace and delete the stored backups
+            BACKUP is one of these:
+              FILE|URL             a path, s3://BUCKET/KEY, gs://BUCKET/NAME or https://HOST/PATH; credentials
+                                   come from the environment
+              -config FILE [NAME]  an -auto-backup or -auto-restore file, and a name that list prints; the
+                                   default is the backup that -auto-restore would use
+            Options:
+              -timeout DURATION    time limit for the download, and for each request to the node (default 1h)
+              -to URL              the HTTP API of any node, such as http://localhost:4001
+              -table NAME          a table to restore
+              -replace             drop existing tables of these names; otherwise the restore is refused
+              -user NAME           a user with the permission load; the password is read from RQLITE_PASSWORD
+              -ca-cert FILE        the authority that signed the node's certificate
+              -client-cert FILE, -client-key FILE
+                                   the certificate and key for a node that verifies its clients
+            The exit status is 0 on success, 1 on failure, and 2 for an invalid command line.
             """;
+
+    /// The command line is invalid.
+    private static final class Misuse extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        Misuse(String message) {
+            super(message);
+        }
+    }
 
     ExitCode run() {
         if (arguments.stream().anyMatch(word -> word.matches("--?h(elp)?"))) {
             output.print(USAGE);
             return ExitCode.CLEAN;
         }
-        if (arguments.isEmpty() || !arguments.getFirst().equals("verify"))
-            return misused("rqlited backup has one command: verify");
-        var flags = new HashMap<>(Map.of("config", "", "timeout", "1h"));
-        var places = new ArrayList<String>();
-        for (var words = arguments.listIterator(1); words.hasNext(); ) {
-            var word = words.next();
-            var flag = word.replaceFirst("^--?", "").split("=", 2);
-            if (!word.startsWith("-")) places.add(word);
-            else if (!flags.containsKey(flag[0])) return misused("flag provided but not defined: -" + flag[0]);
-            else if (flag.length == 1 && !words.hasNext()) return misused("flag needs an argument: -" + flag[0]);
-            else flags.put(flag[0], flag.length > 1 ? flag[1] : words.next());
+        try {
+            var options = new CommandOptions(arguments.stream().skip(1).toList());
+            var timeout = GoDuration.parse(value(options, "timeout").orElse("1h"))
+                    .filter(Duration::isPositive)
+                    .orElseThrow(() -> new Misuse("-timeout must be a duration such as 10m"));
+            return switch (arguments.isEmpty() ? "" : arguments.getFirst()) {
+                case "verify" -> verify(place(options), timeout);
+                case "list" -> list(place(options), timeout);
+                case "restore" -> restore(options, timeout);
+                case "resume" -> resume(place(options), timeout);
+                default -> throw new Misuse("rqlited backup has the commands list, restore, resume and verify");
+            };
+        } catch (Misuse e) {
+            error.println(e.getMessage());
+            error.print(USAGE);
+            return ExitCode.USAGE;
         }
-        var config = flags.getOrDefault("config", "");
-        var timeout = GoDuration.parse(flags.getOrDefault("timeout", "")).filter(Duration::isPositive);
-        if (timeout.isEmpty()) return misused("-timeout must be a duration such as 10m");
-        if (places.size() != (config.isEmpty() ? 1 : 0)) return misused("name one backup, or give -config");
-        return verify(timeout.get(), proof -> {
-            if (config.isEmpty()) proof.at(places.getFirst());
-            else proof.ofSettings(Path.of(config));
+    }
+
+    private ExitCode verify(BackupPlace place, Duration timeout) {
+        return attempt("not verified: ", source -> proof(source, timeout).verify(place));
+    }
+
+    private ExitCode list(BackupPlace place, Duration timeout) {
+        if (place instanceof BackupPlace.Configured(var _, var name) && name.isPresent())
+            throw new Misuse("list takes either -config or a path or URL");
+        return attempt("not listed: ", source -> source.list(place, timeout).forEach(output::println));
+    }
+
+    private ExitCode resume(BackupPlace place, Duration timeout) {
+        var id = place instanceof BackupPlace.Configured(var _, var name) ? name.orElse("") : "";
+        if (!id.matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}"))
+            throw new Misuse("resume needs -config, and the cluster ID from the leader's message about its backups");
+        return attempt("not resumed: ", source -> {
+            var location = source.resume(place, UUID.fromString(id), timeout);
+            output.println("cluster " + id + " may now replace and delete the backups at " + location);
         });
     }
 
-    private ExitCode verify(Duration timeout, Consumer<BackupProof> work) {
-        var scratch = Path.of(System.getenv().getOrDefault("TMPDIR", System.getProperty("java.io.tmpdir")));
-        try (var _ = Logging.start(new LogConfig(LogFormat.LINE, RaftLogLevel.of("WARN")), error)) {
-            work.accept(new BackupProof(new BackupSource(Launch.plugins().storage()), timeout, scratch, output));
-            return ExitCode.CLEAN;
-        } catch (BackupException | StartException e) {
-            error.println("not verified: " + e.getMessage());
-            return ExitCode.START_FAILED;
-        }
+    private ExitCode restore(CommandOptions options, Duration timeout) {
+        var tables = options.values("table");
+        if (tables.isEmpty())
+            throw new Misuse("name the tables with -table; to restore a whole backup, send it to /db/load");
+        var node = node(value(options, "to").orElse(""));
+        var user = value(options, "user")
+                .map(name -> new Credentials(name, System.getenv().getOrDefault("RQLITE_PASSWORD", "")))
+                .orElse(Credentials.ANONYMOUS);
+        var tls = tls(options, node);
+        var replace = options.isSet("replace");
+        var place = place(options);
+        return attempt("restore failed: ", source -> {
+            var client = new ApiClient(tls.map(config -> Tls.read("http", config)), () -> user);
+            new TableRestore(new LoadClient(client, node, timeout), tables, replace, output)
+                    .run(proof(source, timeout), place);
+        });
     }
 
-    private ExitCode misused(String message) {
-        error.println(message);
-        error.print(USAGE);
-        return ExitCode.USAGE;
+    private static String node(String url) {
+        try {
+            if (url.matches("https?://[^@?#]+") && new URI(url).getHost() != null) return url.replaceFirst("/+$", "");
+        } catch (URISyntaxException _) { // told below
+        }
+        throw new Misuse("-to must be the URL of a node, such as http://localhost:4001, without user or password");
+    }
+
+    private static Optional<TlsConfig> tls(CommandOptions options, String node) {
+        var authorities = value(options, "ca-cert").map(Path::of);
+        var certificate = value(options, "client-cert").map(Path::of);
+        var key = value(options, "client-key").map(Path::of);
+        if (certificate.isPresent() != key.isPresent()) throw new Misuse("give both -client-cert and -client-key");
+        if (authorities.isEmpty() && key.isEmpty()) return Optional.empty();
+        if (!node.startsWith("https")) throw new Misuse("certificates need an https:// URL in -to");
+        var own = certificate.map(file -> new TlsConfig.Pair(file, key.orElseThrow()));
+        var verified = new TlsConfig.Verify(true, "");
+        return Optional.of(new TlsConfig(own, authorities, verified, verified));
+    }
+
+    /// To be called when all other options are taken.
+    private static BackupPlace place(CommandOptions options) {
+        var config = value(options, "config");
+        var words = options.rest();
+        for (var word : words) {
+            if (word.startsWith("-"))
+                throw new Misuse("flag provided but not defined: -" + word.replaceAll("(?s)^--?|=.*", ""));
+        }
+        if (words.size() > 1 || (words.isEmpty() && config.isEmpty()))
+            throw new Misuse("name one backup, or give -config");
+        if (config.isEmpty()) return new BackupPlace.Address(words.getFirst());
+        return new BackupPlace.Configured(Path.of(config.get()), words.stream().findFirst());
+    }
+
+    private static Optional<String> value(CommandOptions options, String name) {
+        var values = options.values(name);
+        if (values.contains("")) throw new Misuse("flag needs an argument: -" + name);
+        return values.isEmpty() ? Optional.empty() : Optional.of(values.getLast());
+    }
+
+    private BackupProof proof(BackupSource source, Duration timeout) {
+        var scratch = Path.of(System.getenv().getOrDefault("TMPDIR", System.getProperty("java.io.tmpdir")));
+        return new BackupProof(source, timeout, scratch, output);
+    }
+
+    private ExitCode attempt(String failure, Consumer<BackupSource> work) {
+        try (var _ = Logging.start(new LogConfig(LogFormat.LINE, RaftLogLevel.of("WARN")), error)) {
+            work.accept(new BackupSource(Launch.plugins().storage()));
+            return ExitCode.CLEAN;
+        } catch (BackupException | StartException | SecurityFileException e) {
+            error.println(failure + String.valueOf(e.getMessage()).replaceAll("[\\p{Cc}&&[^\\n]]", "?"));
+            return ExitCode.START_FAILED;
+        }
     }
 }

@@ -16,6 +16,9 @@ public final class Usage {
                    rqlited hash-password                       print a bcrypt hash for the -auth file
                    rqlited log [options] <data directory>      list the entries in the Raft log of a stopped node
                    rqlited recover [flags] <data directory>    create a one-node cluster after losing a majority or the database
+                   rqlited backup list <file or URL>           list the stored backups
+                   rqlited backup restore [options] <backup>   restore single tables into a running cluster
+                   rqlited backup resume [options] <cluster>   let a cluster whose restore failed make backups again
                    rqlited backup verify <file or URL>         verify a backup and print its tables with their row counts
             """;
     private static final String BRIEF = """
