@@ -24,6 +24,7 @@ import org.rqlite.it.fault.SmallDisk;
 import org.rqlite.testkit.Eventually;
 
 /// Backups of a database of 20 MB on a disk that is nearly full.
+@Tag("full")
 class BackupRoomIT {
     private static final int KEPT_MEGABYTES = 8 + 16; // the reserve, and the margin before it
     private static final String NO_ROOM = "not enough disk space for the backup";
@@ -57,7 +58,6 @@ class BackupRoomIT {
         }
     }
 
-    @Tag("full")
     @Test
     void aDirectoryOnTheDataDiskGetsNoBackupUntilThereIsRoom() throws IOException {
         try (var cluster = filled(1)) {
@@ -80,7 +80,6 @@ class BackupRoomIT {
         }
     }
 
-    @Tag("full")
     @Test
     void theCopyForAClientThatReadsNothingGoesWhenTheDiskFills() throws IOException {
         try (var cluster = filled(1);
@@ -96,7 +95,6 @@ class BackupRoomIT {
         }
     }
 
-    @Tag("full")
     @Test
     void aDownloadEndsWhenTheWalThatItHoldsBackFillsTheDisk() throws IOException {
         try (var cluster = filled(1);
@@ -109,7 +107,6 @@ class BackupRoomIT {
         }
     }
 
-    @Tag("full")
     @Test
     void aNodeWithoutALeaderMakesNoCopyForWhichItHasNoRoom() throws IOException {
         try (var cluster = filled(2)) {

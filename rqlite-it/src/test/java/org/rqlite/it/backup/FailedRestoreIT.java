@@ -14,6 +14,7 @@ import org.rqlite.it.TestNode;
 import org.rqlite.testkit.Eventually;
 
 /// A cluster that has started empty, because its backups were out of reach, and can reach them later.
+@Tag("full")
 class FailedRestoreIT {
     private static final String SUSPENDED = "automatic backups are suspended";
 
@@ -47,7 +48,6 @@ class FailedRestoreIT {
         }
     }
 
-    @Tag("full")
     @Test
     void s15NoLaterLeaderPrunesAndAnEmptiedLocationIsUsedAgain() throws IOException {
         var folder = home.resolve("mount");
