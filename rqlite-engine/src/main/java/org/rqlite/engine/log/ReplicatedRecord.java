@@ -61,17 +61,17 @@ public record ReplicatedRecord(
                                 !member.id().equals(id) || !member.incarnation().equals(incarnation)));
             case Entry.ForeignKeysSet(var on) ->
                 new ReplicatedRecord(
-                        clusterId, on, featureLevel, connection.withForeignKeys(on), lastTimeMillis, members, upload, restoreFailed);
-            case Entry.RestoreEnded(var failed) ->
-                new ReplicatedRecord(
                         clusterId,
-                        foreignKeysFlag,
+                        on,
                         featureLevel,
-                        connection,
+                        connection.withForeignKeys(on),
                         lastTimeMillis,
                         members,
                         upload,
-                        failed);
+                        restoreFailed);
+            case Entry.RestoreEnded(var failed) ->
+                new ReplicatedRecord(
+                        clusterId, foreignKeysFlag, featureLevel, connection, lastTimeMillis, members, upload, failed);
             case Entry.LevelRaised(var level) ->
                 new ReplicatedRecord(
                         clusterId,

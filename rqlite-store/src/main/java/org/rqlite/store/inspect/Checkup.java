@@ -89,8 +89,9 @@ public record Checkup(Path dataFolder, String nodeId, String address, PeerSecuri
 
     private static Optional<Problem> misfit(ReplicatedRecord record, boolean foreignKeys) {
         if (record.featureLevel() > EntryCodec.VERSION) {
-            var fault = "the cluster is at feature level %d, but this version supports only level %d";
-            return Optional.of(new Problem(true, fault.formatted(record.featureLevel(), EntryCodec.VERSION), NEWER));
+            var fault = "the cluster is at feature level %d, but this version supports only level %d"
+                    .formatted(record.featureLevel(), EntryCodec.VERSION);
+            return Optional.of(new Problem(true, fault, NEWER));
         }
         if (record.foreignKeysFlag() == foreignKeys) return Optional.empty();
         return Optional.of(new Problem(

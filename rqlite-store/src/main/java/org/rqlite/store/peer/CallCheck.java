@@ -44,8 +44,8 @@ sealed interface CallCheck {
         return Optional.of(new Refusal(
                 PeerException.Kind.OTHER_CLUSTER,
                 ("node %s belongs to cluster %s, node %s to cluster %s: one of them was given the"
-                                + " address of the other by mistake, or one of them founded a new cluster: empty its data"
-                                + " directory if it should join the other")
+                                + " address of the other by mistake, or one of them founded a new cluster, as in a recovery:"
+                                + " decide whose data to keep, and empty the data directory of the other node if it should join")
                         .formatted(
                                 self.member().id(),
                                 self.cluster().get(),
