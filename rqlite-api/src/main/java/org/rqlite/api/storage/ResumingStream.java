@@ -19,9 +19,13 @@ public final class ResumingStream extends InputStream {
 
     private final long size;
     private final Source source;
-    private InputStream current;
-    private boolean broken;
-    private long position;
+    private final Progress progress = new Progress();
+
+    private static final class Progress {
+        InputStream rest = InputStream.nullInputStream();
+        boolean broken;
+        long position;
+    }
 
     /// Opens the object again.
     @FunctionalInterface
@@ -40,7 +44,7 @@ public final class ResumingStream extends InputStream {
     /// @param size of the object in bytes; negative if it is not known
     /// @param source asked after each break
     public ResumingStream(InputStream first, long size, Source source) {
-        this.current = first;
+        progress.rest = first;
         this.size = size;
         this.source = source;
     }
@@ -54,19 +58,20 @@ public final class ResumingStream extends InputStream {
     @Override
     public int read(byte[] into, int offset, int length) throws IOException {
         if (length == 0) return 0;
-        if (position == size) return -1;
+        if (progress.position == size) return -1;
         for (var attempt = 0; ; attempt++) {
             try {
-                if (broken && !reopen()) break;
-                var read = current.read(into, offset, length);
-                if (read < 0 && position < size) throw new EOFException("the connection was closed");
-                position += Math.max(0, read);
+                if (progress.broken && !reopen()) break;
+                var read = progress.rest.read(into, offset, length);
+                if (read < 0 && progress.position < size) throw new EOFException("the connection was closed");
+                progress.position += Math.max(0, read);
                 return read;
             } catch (IOException e) {
-                broken = true;
+                progress.broken = true;
                 if (attempt == ATTEMPTS_MAX) {
                     throw new IOException(
-                            "the download broke off at byte " + position + " and could not be resumed, " + e, e);
+                            "the download broke off at byte " + progress.position + " and could not be resumed, " + e,
+                            e);
                 }
                 LockSupport.parkNanos(FIRST_PAUSE.toNanos() << attempt);
                 if (Thread.currentThread().isInterrupted()) throw new InterruptedIOException("interrupted");
@@ -76,13 +81,13 @@ public final class ResumingStream extends InputStream {
     }
 
     private boolean reopen() throws IOException {
-        var old = current;
-        current = InputStream.nullInputStream();
+        var old = progress.rest;
+        progress.rest = InputStream.nullInputStream();
         old.close();
-        var rest = source.from(position);
+        var rest = source.from(progress.position);
         if (rest.isEmpty()) return false;
-        current = rest.get();
-        broken = false;
+        progress.rest = rest.get();
+        progress.broken = false;
         return true;
     }
 
@@ -107,6 +112,6 @@ public final class ResumingStream extends InputStream {
 
     @Override
     public void close() throws IOException {
-        current.close();
+        progress.rest.close();
     }
 }
