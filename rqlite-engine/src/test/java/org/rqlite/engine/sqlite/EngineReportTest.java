@@ -55,7 +55,7 @@ class EngineReportTest {
             assertThat(engine.engine.report().facts().get("pragmas")).isEqualTo(pragmas("0", "0"));
 
             engine.execute("PRAGMA foreign_keys = ON");
-            assertThat(engine.engine.report().facts().get("pragmas")).isEqualTo(pragmas("1", "0"));
+            assertThat(engine.engine.report().facts().get("pragmas")).isEqualTo(pragmas("1", "1"));
         }
         try (var engine = TestEngine.open(folder, ConnectionState.founding(true), 64)) {
             assertThat(engine.engine.report().facts().get("pragmas")).isEqualTo(pragmas("1", "1"));
