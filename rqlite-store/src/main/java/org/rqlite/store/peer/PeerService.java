@@ -7,15 +7,12 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.thirdparty.io.grpc.Grpc;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
-import org.apache.ratis.thirdparty.io.grpc.ServerCallExecutorSupplier;
 import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
-import org.jspecify.annotations.Nullable;
 import org.rqlite.api.DatabaseException;
 import org.rqlite.engine.sqlite.Cancellation;
 import org.rqlite.security.Caller;
@@ -72,8 +69,8 @@ public final class PeerService implements AutoCloseable {
                 .keepAliveTime(limits.keepAlive().toMillis(), TimeUnit.MILLISECONDS)
                 // half of what nodes do, for clocks are not alike
                 .permitKeepAliveTime(limits.keepAlive().toMillis() / 2, TimeUnit.MILLISECONDS)
-                .permitKeepAliveWithoutCalls(true)
-                .callExecutor(new OurCallsDirectly());
+                .permitKeepAliveWithoutCalls(true);
+        new CallThreads().install(builder);
     }
 
     /// Ends what streams and takes no more calls. Before the server is closed; may be called twice.
@@ -226,14 +223,5 @@ public final class PeerService implements AutoCloseable {
     private static ServerCall.Listener<byte[]> refuse(ServerCall<byte[], byte[]> call, Refusal refusal) {
         refusal.close(call);
         return new ServerCall.Listener<>() {};
-    }
-
-    /// Our listeners only gather bytes: they need no thread besides the network's. Ratis's keep theirs.
-    private static final class OurCallsDirectly implements ServerCallExecutorSupplier {
-        @Override
-        public <Q, A> @Nullable Executor getExecutor(ServerCall<Q, A> call, Metadata headers) {
-            if (NAME.equals(call.getMethodDescriptor().getServiceName())) return Runnable::run;
-            return null; // gRPC then uses its default executor
-        }
     }
 }

@@ -11,6 +11,7 @@ import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.apache.ratis.thirdparty.io.grpc.Server;
+import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.rqlite.api.Backup;
 import org.rqlite.api.BackupSink;
@@ -67,9 +68,10 @@ public final class PeerNode implements AutoCloseable {
     final PeerService service;
     private final Server server;
 
-    private PeerNode(PeerLimits limits, InetSocketAddress at) throws IOException {
+    private PeerNode(PeerLimits limits, InetSocketAddress at, ServerServiceDefinition... others) throws IOException {
         service = PeerService.of(new Handler(), limits, PeerSecurity.none());
         var builder = NettyServerBuilder.forAddress(at);
+        builder.addServices(List.of(others));
         service.install(builder);
         server = builder.build().start();
     }
@@ -80,6 +82,10 @@ public final class PeerNode implements AutoCloseable {
 
     static PeerNode start(PeerLimits limits) throws IOException {
         return new PeerNode(limits, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+    }
+
+    static PeerNode startWith(ServerServiceDefinition other) throws IOException {
+        return new PeerNode(PeerLimits.DEFAULT, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), other);
     }
 
     static PeerNode startAt(int port) throws IOException {
