@@ -59,7 +59,8 @@ public record CertificateText(X509Certificate certificate) {
     /// Subject, hosts and issuer.
     @Override
     public String toString() {
+        var subject = certificate.getSubjectX500Principal().toString();
         return "%s for %s by %s"
-                .formatted(certificate.getSubjectX500Principal(), hosts(), certificate.getIssuerX500Principal());
+                .formatted(subject.isEmpty() ? "(no subject)" : subject, hosts(), certificate.getIssuerX500Principal());
     }
 }

@@ -13,12 +13,14 @@ import java.security.Signature;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.security.interfaces.ECPublicKey;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -28,6 +30,8 @@ final class Pem {
     private static final Pattern BLOCK =
             Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----(.*?)(-----END \\1-----|\\z)", Pattern.DOTALL);
     private static final String PKCS8 = "PRIVATE KEY";
+    private static final Set<String> CURVES = Set.of("secp256r1", "secp384r1", "secp521r1");
+    private static final String CURVE_CURE = ": issue the certificate for a new key on P-256, P-384 or P-521";
     private static final int INTEGER = 0x02;
     private static final int OCTETS = 0x04;
     private static final int SEQUENCE = 0x30;
@@ -56,9 +60,31 @@ final class Pem {
         try {
             return (X509Certificate)
                     CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(encoded));
-        } catch (CertificateException | RuntimeException _) { // the JDK's parser trusts some lengths
-            throw new SecurityFileException(file, "has a damaged certificate: copy the file again");
+        } catch (CertificateException | RuntimeException e) { // the JDK's parser trusts some lengths
+            throw new SecurityFileException(file, unreadable(String.valueOf(e.getMessage())));
         }
+    }
+
+    /// The JDK refuses some certificates that other programs read. Only its message tells them from damaged ones.
+    private static String unreadable(String why) {
+        if (why.contains("Empty issuer DN"))
+            return "has a certificate whose issuer has no name, which Java does not accept: give the self-signed"
+                    + " certificate or the CA a subject (commonName in cert-manager, -subj /CN=NAME in openssl)";
+        if (why.contains("subject field is empty") || why.contains("Empty subject DN"))
+            return "has a certificate without a subject, which Java accepts only with a critical subjectAltName:"
+                    + " issue it with a subject, or mark that extension as critical";
+        if (why.contains("Unknown named curve") || why.contains("Only named ECParameters"))
+            return "has a certificate with a key on a curve that is unknown, or is given by its parameters instead of"
+                    + " its name" + CURVE_CURE;
+        return "has a damaged certificate: copy the file again";
+    }
+
+    /// What is wrong with a key on a curve with which the JDK cannot sign or verify; empty for any other key.
+    static Optional<String> unsupportedCurve(PublicKey key) {
+        if (!(key instanceof ECPublicKey elliptic)) return Optional.empty();
+        var name = elliptic.getParams().toString().replaceFirst(" .*", ""); // other names of it follow
+        if (CURVES.contains(name)) return Optional.empty();
+        return Optional.of("has a key on the curve " + name + ", which Java does not support" + CURVE_CURE);
     }
 
     /// The key, as PKCS #8, PKCS #1 or SEC 1.

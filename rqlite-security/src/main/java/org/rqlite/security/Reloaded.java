@@ -47,6 +47,13 @@ public final class Reloaded<T> implements Supplier<T> {
         default T replace(T old, Map<Path, String> texts) {
             return parse(texts);
         }
+
+        /// The text of a file that is neither in UTF-8 nor in UTF-16.
+        ///
+        /// @throws SecurityFileException unless the encoding does not matter
+        default String undecodable(Path file, byte[] bytes) {
+            throw new SecurityFileException(file, "is not a text file in UTF-8: save it as UTF-8");
+        }
     }
 
     private Reloaded(String name, List<Path> watched, Parser<T> parser, Map<Path, String> texts) {
@@ -64,7 +71,7 @@ public final class Reloaded<T> implements Supplier<T> {
     /// @throws SecurityFileException if they cannot be used
     public static <T> Reloaded<T> read(String name, List<Path> files, Parser<T> parser) {
         var texts = new HashMap<Path, String>();
-        for (var file : files) texts.computeIfAbsent(file, Reloaded::text);
+        for (var file : files) texts.computeIfAbsent(file, _ -> text(file, parser));
         return new Reloaded<>(name, files.stream().filter(Files::isRegularFile).toList(), parser, texts);
     }
 
@@ -83,7 +90,7 @@ public final class Reloaded<T> implements Supplier<T> {
     public void look() {
         try {
             var texts = new HashMap<>(accepted);
-            for (var file : watched) texts.put(file, text(file));
+            for (var file : watched) texts.put(file, text(file, parser));
             var settled = texts.equals(seen);
             seen = texts;
             if (!settled) return;
@@ -106,18 +113,20 @@ public final class Reloaded<T> implements Supplier<T> {
         suspected = why;
     }
 
-    private static String text(Path file) {
+    private static String text(Path file, Parser<?> parser) {
         try (var in = Files.newInputStream(file)) {
             var bytes = in.readNBytes(BYTES_MAX + 1);
             if (bytes.length > BYTES_MAX) throw new SecurityFileException(file, "is larger than 4 MB: check the path");
-            return TextEncoding.decode(bytes);
+            try {
+                return TextEncoding.decode(bytes);
+            } catch (CharacterCodingException _) {
+                return parser.undecodable(file, bytes);
+            }
         } catch (NoSuchFileException _) {
             throw new SecurityFileException(file, "does not exist");
         } catch (AccessDeniedException _) {
             throw new SecurityFileException(
                     file, "is not readable: give read permission to the user that runs the node");
-        } catch (CharacterCodingException _) {
-            throw new SecurityFileException(file, "is not a text file: save it as UTF-8, certificates and keys as PEM");
         } catch (IOException e) {
             throw new SecurityFileException(file, "cannot be read: " + e.getMessage());
         }

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.security;
 
-import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.net.SocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
@@ -156,9 +156,15 @@ public final class Tls {
                         null);
                 context.getServerSessionContext().setSessionCacheSize(SESSIONS_MAX);
                 return new State(context, chain, authorities);
-            } catch (GeneralSecurityException | IOException e) {
+            } catch (GeneralSecurityException e) {
                 throw new IllegalStateException("this JDK has no TLS", e);
             }
+        }
+
+        /// Tools write names between the blocks in any encoding. The blocks themselves are ASCII.
+        @Override
+        public String undecodable(Path file, byte[] bytes) {
+            return new String(bytes, StandardCharsets.ISO_8859_1);
         }
 
         /// Another certificate is taken only once it is valid: the clock of its issuer may be ahead.
@@ -173,6 +179,8 @@ public final class Tls {
         }
 
         private static PrivateKey key(TlsConfig.Pair pair, X509Certificate leaf, Map<Path, String> texts) {
+            var curve = Pem.unsupportedCurve(leaf.getPublicKey());
+            if (curve.isPresent()) throw new SecurityFileException(pair.certificate(), curve.get());
             return new Pem(pair.key(), texts)
                     .keyOf(leaf.getPublicKey())
                     .orElseThrow(() -> new SecurityFileException(

@@ -1,22 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.security;
 
-import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.cert.CertPathBuilderException;
 import java.security.cert.CertPathValidatorException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
-import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
+import org.rqlite.api.disco.PeerTrust;
 
-/// Judges the other side's certificate: by the JDK's rules, then by the flags. A refusal says what was presented.
+/// Judges the other side's certificate: by [PeerTrust], then by the flags. A refusal says what was presented.
 final class Trust extends X509ExtendedTrustManager {
     private final TlsConfig config;
     private final List<X509Certificate> authorities;
@@ -27,29 +25,25 @@ final class Trust extends X509ExtendedTrustManager {
     }
 
     /// @param authorities none for those of the JDK
-    Trust(TlsConfig config, List<X509Certificate> authorities) throws GeneralSecurityException, IOException {
-        var store = KeyStore.getInstance("PKCS12");
-        store.load(null, null);
-        for (var authority : authorities) store.setCertificateEntry("authority-" + store.size(), authority);
-        var factory = TrustManagerFactory.getInstance("PKIX");
-        factory.init(authorities.isEmpty() ? null : store);
+    Trust(TlsConfig config, List<X509Certificate> authorities) {
         this.config = config;
         this.authorities = authorities;
-        this.jdk = (X509ExtendedTrustManager) factory.getTrustManagers()[0];
+        this.jdk = PeerTrust.of(authorities);
     }
 
-    private void client(X509Certificate leaf, Rule rule) throws CertificateException {
-        check(leaf, rule);
+    private void client(X509Certificate[] chain, Rule rule) throws CertificateException {
+        check(chain, rule);
         var wanted = config.clients().name();
-        if (!wanted.isEmpty() && !new CertificateText(leaf).commonName().equals(wanted))
-            throw refused(leaf, "lacks the common name " + wanted);
+        if (!wanted.isEmpty() && !new CertificateText(chain[0]).commonName().equals(wanted))
+            throw refused(chain[0], "lacks the common name " + wanted);
     }
 
-    private void server(X509Certificate leaf, Rule rule) throws CertificateException {
-        if (config.servers().certificate()) check(leaf, rule);
+    private void server(X509Certificate[] chain, Rule rule) throws CertificateException {
+        if (config.servers().certificate()) check(chain, rule);
     }
 
-    private void check(X509Certificate leaf, Rule rule) throws CertificateException {
+    private void check(X509Certificate[] chain, Rule rule) throws CertificateException {
+        var leaf = chain[0];
         // the JDK does not look at the dates of a certificate that is its own authority
         var untimely = new CertificateText(leaf).untimely(Instant.now());
         if (untimely.isPresent()) throw refused(leaf, untimely.get());
@@ -60,12 +54,25 @@ final class Trust extends X509ExtendedTrustManager {
             throw refused(
                     leaf,
                     switch (e.getCause()) {
-                        case CertPathBuilderException _ -> "has no valid chain to " + trusted;
+                        case CertPathBuilderException _ -> "has no valid chain to " + trusted + curve(chain);
                         case CertPathValidatorException why ->
-                            "has no valid chain to " + trusted + ": " + why.getMessage();
+                            "has no valid chain to " + trusted + ": " + why.getMessage() + curve(chain);
                         case null, default -> "does not fit: " + e.getMessage();
                     });
         }
+    }
+
+    /// The JDK says only that a signature is wrong if it does not know the curve of the issuer's key.
+    private String curve(X509Certificate[] chain) {
+        var issuers =
+                Stream.of(chain).map(X509Certificate::getIssuerX500Principal).toList();
+        return Stream.concat(Stream.of(chain), authorities.stream())
+                .filter(issuer -> issuers.contains(issuer.getSubjectX500Principal()))
+                .flatMap(issuer -> Pem.unsupportedCurve(issuer.getPublicKey())
+                        .map(fault -> "; " + issuer.getSubjectX500Principal() + " " + fault)
+                        .stream())
+                .findFirst()
+                .orElse("");
     }
 
     private static CertificateException refused(X509Certificate leaf, String why) {
@@ -74,32 +81,32 @@ final class Trust extends X509ExtendedTrustManager {
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
-        client(chain[0], () -> jdk.checkClientTrusted(chain, type));
+        client(chain, () -> jdk.checkClientTrusted(chain, type));
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket) throws CertificateException {
-        client(chain[0], () -> jdk.checkClientTrusted(chain, type, socket));
+        client(chain, () -> jdk.checkClientTrusted(chain, type, socket));
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
-        client(chain[0], () -> jdk.checkClientTrusted(chain, type, engine));
+        client(chain, () -> jdk.checkClientTrusted(chain, type, engine));
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
-        server(chain[0], () -> jdk.checkServerTrusted(chain, type));
+        server(chain, () -> jdk.checkServerTrusted(chain, type));
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket) throws CertificateException {
-        server(chain[0], () -> jdk.checkServerTrusted(chain, type, socket));
+        server(chain, () -> jdk.checkServerTrusted(chain, type, socket));
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
-        server(chain[0], () -> jdk.checkServerTrusted(chain, type, engine));
+        server(chain, () -> jdk.checkServerTrusted(chain, type, engine));
     }
 
     @Override

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,6 +29,7 @@ import org.rqlite.testkit.Ports;
 
 class TlsTest {
     private static final TlsConfig.Verify TRUSTED = new TlsConfig.Verify(true, "");
+    private static final String EC = "-newkey ec -pkeyopt ec_paramgen_curve:P-256 ";
 
     @TempDir
     Path folder;
@@ -102,6 +104,104 @@ class TlsTest {
                 .isEqualTo("ok");
         assertThat(shake(tls(ca.issue("node2", Authority.LOCAL), TRUSTED, named), server))
                 .contains("lacks the common name node");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "shop_db, DNS:shop_db, true",
+        "Shop_DB.net., 'DNS:other,DNS:shop_db.NET', true",
+        "shop_db:4002, DNS:shop_db, true",
+        "shop_db.a.net, DNS:*.a.net, true",
+        "shop_db, DNS:shop-db, false",
+        "shop_db, DNS:shop_db2, false",
+        "shop_db, DNS:*, false",
+        "shop_db, email:shop_db, false",
+        "shop_db.b.a.net, DNS:*.a.net, false",
+        "shop_db.a.net, DNS:a.net, false"
+    })
+    void aNameWithAnUnderscoreIsCheckedLikeAnyOther(String name, String hosts, boolean fits) throws Exception {
+        var tls = tls(ca.issue("shop_db", "subjectAltName=" + hosts), TRUSTED, new TlsConfig.Verify(true, name));
+
+        assertThat(shake(tls, tls)).contains(fits ? "ok" : "No subject alternative DNS name matching");
+    }
+
+    @Test
+    void aNameWithAnUnderscoreNeedsAValidChain() throws Exception {
+        var hosts = "subjectAltName=DNS:shop_db";
+        var client = tls(ca.issue("node", hosts), TRUSTED, new TlsConfig.Verify(true, "shop_db"));
+
+        assertThat(shake(client, tls(Authority.make(folder, "other").issue("node", hosts))))
+                .contains("has no valid chain");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"keyUsage=critical,keyEncipherment", "nsCertType=server", "nsCertType=client"})
+    void usesThatGoIgnoresAreIgnoredAndNothingElse(String use) throws Exception {
+        var extensions = Authority.LOCAL + "\n" + use;
+        var tls = tls(ca.issue("node", extensions));
+        var foreign = tls(Authority.make(folder, "other").issue("node", extensions));
+        var signing = tls(ca.issue("node", extensions + "\nextendedKeyUsage=codeSigning"));
+
+        for (var version : List.of("TLSv1.2", "TLSv1.3"))
+            assertThat(shake(tls, tls, version)).isEqualTo("ok");
+        assertThat(List.of(shake(tls, foreign), shake(foreign, tls)))
+                .allMatch(said -> said.contains("has no valid chain"));
+        assertThat(List.of(shake(tls, signing), shake(signing, tls)))
+                .allMatch(said -> said.contains("Extended key usage"));
+        assertThat(shake(tls, tls(ca.issue("node", "subjectAltName=DNS:else\n" + use))))
+                .contains("matching localhost");
+    }
+
+    @Test
+    void aCertificateThatIsItsOwnAuthorityMayHaveSuchUses() throws Exception {
+        var own = ca.request("own", EC + "-subj /CN=own -addext keyUsage=keyEncipherment -addext " + Authority.LOCAL);
+        ca = new Authority(folder, own);
+
+        assertThat(shake(tls(own), tls(own))).isEqualTo("ok");
+    }
+
+    @Test
+    void aCertificateWithoutASubjectWorksOrIsToldWhatItLacks() throws Exception {
+        var nameless = EC + "-subj / -addext subjectAltName=";
+        var signed = " -CA ca.crt -CAkey ca.key";
+        var good = tls(ca.request("good", nameless + "critical,DNS:localhost" + signed));
+
+        assertThat(shake(good, good)).isEqualTo("ok");
+        assertThat(new CertificateText(good.chain().getFirst())).hasToString("(no subject) for [localhost] by CN=ca");
+        assertThatThrownBy(() -> tls(ca.request("self", nameless + "critical,DNS:localhost")))
+                .hasMessageContainingAll("whose issuer has no name", "commonName");
+        assertThatThrownBy(() -> tls(ca.request("lax", nameless + "DNS:localhost" + signed)))
+                .hasMessageContainingAll("without a subject", "critical");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "-name secp256k1, on the curve secp256k1",
+        "-name secp224r1, on the curve secp224r1",
+        "-name brainpoolP256r1, on the curve brainpoolP256r1",
+        "-name brainpoolP256t1, on a curve that is unknown",
+        "-name prime256v1 -param_enc explicit, given by its parameters"
+    })
+    void anUnsupportedCurveIsNamed(String curve, String fault) {
+        assertThatThrownBy(() -> tls(ca.issueForKey("ecparam -genkey " + curve)))
+                .hasMessageContainingAll(fault, "P-256");
+    }
+
+    @Test
+    void anAuthorityOnAnUnsupportedCurveIsNamed() throws Exception {
+        ca = new Authority(folder, ca.request("odd", EC.replace("P-256", "secp256k1") + "-subj /CN=odd"));
+        var tls = tls(ca.issue("node", Authority.LOCAL));
+
+        assertThat(shake(tls, tls)).contains("CN=odd has a key on the curve secp256k1");
+    }
+
+    @Test
+    void textAroundTheBlocksMayBeInAnyEncoding() throws Exception {
+        var issued = ca.issue("node", Authority.LOCAL);
+        for (var file : List.of(issued.certificate(), issued.key(), ca.own().certificate()))
+            Files.writeString(file, "friendlyName: Müller\n" + Files.readString(file), StandardCharsets.ISO_8859_1);
+
+        assertThat(shake(tls(issued), tls(issued))).isEqualTo("ok");
     }
 
     @Test

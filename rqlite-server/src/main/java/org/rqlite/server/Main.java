@@ -20,6 +20,8 @@ final class Main {
         Security.setProperty("networkaddress.cache.ttl", "0");
         Security.setProperty("networkaddress.cache.negative.ttl", "0");
         System.setProperty("jdk.tls.rejectClientInitiatedRenegotiation", "true"); // one handshake a connection (I10)
+        // a port has one certificate, whatever name a client asks for; the JDK would refuse a name with an underscore
+        System.setProperty("jdk.tls.server.disableExtensions", "server_name");
         var halt = ProcessHalt.ofThisProcess();
         Thread.setDefaultUncaughtExceptionHandler(halt::uncaught);
         try {

@@ -59,6 +59,14 @@ public record Authority(Path folder, Issued own) {
         return issue("keyed", LOCAL, arguments, -1, 365);
     }
 
+    /// Runs `openssl req -x509` in the folder with more arguments, for a certificate that [#issue] cannot make.
+    ///
+    /// @param name of both files
+    public Issued request(String name, String arguments) {
+        shell(folder, "openssl req -x509 -nodes -keyout %1$s.key -out %1$s.crt %2$s".formatted(name, arguments));
+        return new Issued(folder.resolve(name + ".crt"), folder.resolve(name + ".key"));
+    }
+
     private Issued issue(String commonName, String extensions, String key, int firstDay, int lastDay) {
         try {
             var home = Files.createTempDirectory(folder, commonName);

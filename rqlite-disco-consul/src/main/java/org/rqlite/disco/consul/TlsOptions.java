@@ -13,6 +13,7 @@ import java.util.concurrent.Callable;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.TrustManagerFactory;
 import org.rqlite.api.disco.DiscoveryConfigException;
+import org.rqlite.api.disco.PeerTrust;
 
 /// Certificates and keys, made ready for Vert.x before the first connection.
 ///
@@ -26,9 +27,9 @@ final class TlsOptions {
     /// @throws DiscoveryConfigException if there is no certificate or key in what was given
     static void set(HttpClientOptions options, Tls tls, Vertx vertx) {
         options.setSsl(true).setVerifyHost(tls.verified()).setTrustAll(!tls.verified());
-        if (!tls.authorities().isEmpty()) {
-            options.setTrustOptions(TrustOptions.wrap(trusted(tls.authorities(), vertx)));
-        }
+        var trust =
+                tls.authorities().isEmpty() ? PeerTrust.of(List.of()) : PeerTrust.of(trusted(tls.authorities(), vertx));
+        if (tls.verified()) options.setTrustOptions(TrustOptions.wrap(trust));
         tls.client().ifPresent(client -> options.setKeyCertOptions(KeyCertOptions.wrap(shown(client, vertx))));
     }
 

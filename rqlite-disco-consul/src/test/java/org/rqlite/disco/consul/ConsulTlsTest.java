@@ -4,12 +4,17 @@ package org.rqlite.disco.consul;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +25,7 @@ import org.rqlite.api.disco.RegistryDiscovery;
 import org.rqlite.api.disco.RegistryDiscovery.Hold;
 import org.rqlite.disco.testkit.ConsulServer;
 import org.rqlite.disco.testkit.FirstAnswer;
+import org.rqlite.disco.testkit.HolderProcess;
 import org.rqlite.testkit.Authority;
 
 /// A real Consul that takes clients with a certificate of its own authority only.
@@ -73,6 +79,27 @@ class ConsulTlsTest {
                 "certification path");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"shop_kv", "shop_kv.example"})
+    void theNameOfTheCertificateMayHaveAnUnderscore(String name) {
+        try (var registry = open(files(ours, ours) + ", \"address\": \"" + name + "\"")) {
+            assertThat(registry.read("absent")).isEmpty();
+        }
+        refused(files(ours, ours) + ", \"address\": \"other_" + name + "\"", "matching other_" + name);
+    }
+
+    @Tag("full")
+    @Test
+    void theHostMayHaveAnUnderscore() throws IOException {
+        var hosts = Files.writeString(folder.resolve("hosts"), "127.0.0.1 shop_kv\n");
+        var config = "{\"address\": \"shop_kv:%d\", \"scheme\": \"https\", \"tls_config\": {%s}}"
+                .formatted(server.tlsPort(), files(ours, ours));
+
+        try (var holder = HolderProcess.start("consul-kv", config, "named", "-Djdk.net.hosts.file=" + hosts)) {
+            assertThat(holder.set("key", "one", Hold.LEASED)).startsWith("Won");
+        }
+    }
+
     @Test
     void anotherNameIsRefused() {
         refused(files(ours, ours) + ", \"address\": \"other.example\"", "other.example");
@@ -89,6 +116,20 @@ class ConsulTlsTest {
     void aClientWithoutCertificateDoesNotRead() {
         try (var registry = open("\"ca_file\": \"" + ours.own().certificate() + "\"")) {
             assertThatThrownBy(() -> registry.read("x")).isInstanceOf(DiscoveryException.class);
+        }
+    }
+
+    @Test
+    void textAroundTheBlocksMayBeInAnyEncoding() throws IOException {
+        var shown = ours.issue("client", Authority.LOCAL);
+        var authority = Files.copy(ours.own().certificate(), folder.resolve("commented.crt"));
+        for (var file : List.of(authority, shown.certificate(), shown.key()))
+            Files.writeString(file, "friendlyName: Müller\n" + Files.readString(file), StandardCharsets.ISO_8859_1);
+        var files = "\"ca_file\": \"%s\", \"cert_file\": \"%s\", \"key_file\": \"%s\""
+                .formatted(authority, shown.certificate(), shown.key());
+
+        try (var registry = open(files)) {
+            assertThat(registry.read("absent")).isEmpty();
         }
     }
 

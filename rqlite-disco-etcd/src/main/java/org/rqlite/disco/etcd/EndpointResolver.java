@@ -37,7 +37,9 @@ final class EndpointResolver extends NameResolver {
     /// @param authority the name that each certificate must have; empty for the endpoint's own
     static URI target(List<HostPort> endpoints, String authority) throws URISyntaxException {
         var path = endpoints.stream().map(HostPort::text).distinct().collect(Collectors.joining(",", "/", ""));
-        return new URI(Provider.SCHEME, authority, path, null);
+        // as a host, an IPv6 address gets its brackets; only as an authority may a name have an underscore
+        if (authority.contains(":")) return new URI(Provider.SCHEME, authority, path, null);
+        return new URI(Provider.SCHEME, authority, path, null, null);
     }
 
     @Override

@@ -4,8 +4,12 @@ package org.rqlite.disco.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -21,6 +25,7 @@ import org.rqlite.api.disco.RegistryDiscovery;
 import org.rqlite.api.disco.RegistryDiscovery.Hold;
 import org.rqlite.disco.testkit.EtcdServer;
 import org.rqlite.disco.testkit.FirstAnswer;
+import org.rqlite.disco.testkit.HolderProcess;
 import org.rqlite.testkit.Authority;
 import org.rqlite.testkit.Elapsed;
 
@@ -59,6 +64,27 @@ class EtcdTlsTest {
             assertThat(registry.await(key, Optional.empty(), Duration.ofSeconds(10)))
                     .isPresent();
         }
+    }
+
+    @Test
+    void theNameOfTheCertificateMayHaveAnUnderscore() {
+        try (var registry = open("https://", files(ours, ours) + ", \"TLS\": {\"ServerName\": \"shop_kv\"}")) {
+            assertThat(registry.read("absent")).isEmpty();
+        }
+    }
+
+    @Tag("alone")
+    @Tag("full")
+    @Test
+    void theHostMayHaveAnUnderscoreAndIsChecked() throws IOException {
+        var hosts = Files.writeString(folder.resolve("hosts"), "127.0.0.1 shop_kv\n");
+        var config = "{\"endpoints\": [\"https://shop_kv:%d\"]%s}"
+                .formatted(server.server().port(), files(ours, ours));
+
+        try (var holder = HolderProcess.start("etcd-kv", config, "named", "-Djdk.net.hosts.file=" + hosts)) {
+            assertThat(holder.set("key", "one", Hold.LEASED)).startsWith("Won");
+        }
+        refused("https://", files(ours, ours) + ", \"TLS\": {\"ServerName\": \"other_kv\"}", "matching other_kv");
     }
 
     @Test
@@ -109,6 +135,20 @@ class EtcdTlsTest {
         try (var plain = EtcdServer.start();
                 var registry = open("https://127.0.0.1:" + plain.server().port(), 0, files(ours, ours))) {
             assertThatThrownBy(() -> registry.read("x")).isInstanceOf(DiscoveryException.class);
+        }
+    }
+
+    @Test
+    void textAroundTheBlocksMayBeInAnyEncoding() throws IOException {
+        var shown = ours.issue("client", Authority.LOCAL);
+        var authority = Files.copy(ours.own().certificate(), folder.resolve("commented.crt"));
+        for (var file : List.of(authority, shown.certificate(), shown.key()))
+            Files.writeString(file, "friendlyName: Müller\n" + Files.readString(file), StandardCharsets.ISO_8859_1);
+        var files = ", \"trusted-ca-file\": \"%s\", \"cert-file\": \"%s\", \"key-file\": \"%s\""
+                .formatted(authority, shown.certificate(), shown.key());
+
+        try (var registry = open("https://", files)) {
+            assertThat(registry.read("absent")).isEmpty();
         }
     }
 

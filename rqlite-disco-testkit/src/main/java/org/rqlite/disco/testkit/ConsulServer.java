@@ -80,10 +80,11 @@ public record ConsulServer(RealServer server, String token) implements RawStore,
 
     /// Starts one that takes clients with a certificate only, at [#tlsPort()].
     ///
-    /// @param authority issues its certificate, which also names `kv.example`, and those of its clients
+    /// @param authority issues its certificate, which also names `kv.example`, `shop_kv` and `shop_kv.example`,
+    ///     and those of its clients
     /// @return the server
     public static ConsulServer startTls(Authority authority) {
-        var own = authority.issue("server", Authority.LOCAL + ",DNS:kv.example");
+        var own = authority.issue("server", Authority.LOCAL + ",DNS:kv.example,DNS:shop_kv,DNS:shop_kv.example");
         var tls = ", \"cert_file\": \"" + own.certificate() + "\", \"key_file\": \"" + own.key()
                 + "\", \"ca_file\": \"" + authority.own().certificate()
                 + "\", \"verify_incoming_https\": true";

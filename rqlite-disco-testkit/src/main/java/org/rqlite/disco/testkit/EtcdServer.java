@@ -45,10 +45,11 @@ public record EtcdServer(RealServer server, boolean tls) implements RawStore, Au
 
     /// Starts one that takes clients with a certificate only.
     ///
-    /// @param authority issues its certificate, which also names `kv.example`, and those of its clients
+    /// @param authority issues its certificate, which also names `kv.example`, `shop_kv` and `shop_kv.example`,
+    ///     and those of its clients
     /// @return the server
     public static EtcdServer startTls(Authority authority) {
-        var own = authority.issue("server", Authority.LOCAL + ",DNS:kv.example");
+        var own = authority.issue("server", Authority.LOCAL + ",DNS:kv.example,DNS:shop_kv,DNS:shop_kv.example");
         var more = List.of(
                 "--cert-file",
                 own.certificate().toString(),

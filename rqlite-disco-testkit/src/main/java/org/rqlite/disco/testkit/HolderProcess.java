@@ -23,8 +23,10 @@ public final class HolderProcess implements AutoCloseable {
         answers = new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8));
     }
 
+    /// Starts a client of a provider.
+    ///
     /// @param options of its JVM
-    static HolderProcess start(String mode, String config, String discoKey, String... options) {
+    public static HolderProcess start(String mode, String config, String discoKey, String... options) {
         var line = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:+UseSerialGC",

@@ -105,15 +105,16 @@ public abstract class RegistryContract {
 
     @Test
     void triesEachAddressOfANameAndFollowsTheServerToAnother(@TempDir Path folder) throws IOException {
-        var hosts = Files.writeString(folder.resolve("hosts"), "127.0.0.9 store.test\n127.0.0.2 store.test\n");
+        var hosts =
+                Files.writeString(folder.resolve("hosts"), "127.0.0.9 shop_store.test\n127.0.0.2 shop_store.test\n");
         var port = Ports.free();
         var target = subject.server().port();
-        try (var holder = subject.openByName(discoKey, "store.test", port, hosts)) {
+        try (var holder = subject.openByName(discoKey, "shop_store.test", port, hosts)) {
             try (var _ = TcpProxy.start(new InetSocketAddress("127.0.0.2", port), target)) { // nobody is at the first
                 assertThat(holder.set("leader", "one", Hold.LEASED)).startsWith("Won");
             }
             try (var _ = TcpProxy.start(new InetSocketAddress("127.0.0.3", port), target)) {
-                Files.writeString(hosts, "127.0.0.3 store.test\n");
+                Files.writeString(hosts, "127.0.0.3 shop_store.test\n");
                 Eventually.await(
                         Duration.ofSeconds(30),
                         "found at its new address",
