@@ -102,6 +102,8 @@ final class CredentialsFile {
                     file,
                     "has a colon in the username of line " + line
                             + ": HTTP basic authentication cannot send it, so choose another username");
+        warnOfInvisible("username", name, line);
+        warnOfInvisible("password", password, line);
         var who = "user " + name + " in line " + line;
         if (name.equals(EVERYBODY)) {
             if (!password.isEmpty()) warn("has a password for " + who + ": the password is ignored");
@@ -115,6 +117,12 @@ final class CredentialsFile {
                     "does not have a complete bcrypt hash of cost 4 to 16 for " + who
                             + ": make one with rqlited hash-password");
         }
+    }
+
+    private void warnOfInvisible(String key, String text, int line) {
+        if (Invisible.isIn(text))
+            warn("has a blank at one end or an invisible character in the %s of line %d:".formatted(key, line)
+                    + " remove it, or clients must send it too");
     }
 
     private Set<Permission> permissions() {

@@ -136,6 +136,7 @@ public record Launch(List<String> arguments, PrintStream output, PrintStream err
         LOG.log(Level.INFO, "launch command: " + LaunchCommand.text(arguments));
         if (!modes.isEmpty()) LOG.log(Level.INFO, "discovery modes: " + String.join(", ", modes));
         Remarks.noMeaning(line).forEach(remark -> LOG.log(Level.WARNING, remark));
+        Remarks.invisible(line).forEach(remark -> LOG.log(Level.WARNING, remark));
         Remarks.swallowed(line, arguments)
                 .ifPresent(cure -> LOG.log(
                         Level.WARNING,

@@ -27,6 +27,7 @@ record FlagCheck(CommandLine line, Set<String> modes) implements Check {
         if (!notBuilt.isEmpty()) findings.add(bad(notBuilt));
         RaftTimes.problems(line).forEach(problem -> findings.add(bad(problem)));
         Remarks.noMeaning(line).forEach(remark -> findings.add(Finding.warning(name(), remark, "leave it out")));
+        Remarks.invisible(line).forEach(remark -> findings.add(Finding.warning(name(), remark, "")));
         if (findings.isEmpty()) findings.add(Finding.ok(name(), "the flags are consistent"));
         return findings;
     }

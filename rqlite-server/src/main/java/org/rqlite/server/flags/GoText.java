@@ -12,6 +12,16 @@ final class GoText {
         return quoted.append('"').toString();
     }
 
+    /// The text with only the characters that cannot be printed escaped.
+    static String oneLine(String text) {
+        var line = new StringBuilder();
+        text.codePoints().forEach(point -> {
+            if (isPrintable(point)) line.appendCodePoint(point);
+            else append(line, point);
+        });
+        return line.toString();
+    }
+
     private static void append(StringBuilder quoted, int point) {
         switch (point) {
             case '"' -> quoted.append("\\\"");

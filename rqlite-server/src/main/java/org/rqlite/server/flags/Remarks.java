@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.rqlite.api.text.NearestName;
+import org.rqlite.security.Invisible;
 
 /// Messages about flags that are unsupported or misplaced (A20).
 public final class Remarks {
@@ -29,6 +30,25 @@ public final class Remarks {
                         line.given().contains(name) && line.word("node-cert").isEmpty())
                 .map(name -> "-" + name + " has no effect: there is no TLS without -node-cert");
         return Stream.concat(given(line).flatMap(Remarks::idle), withoutTls).toList();
+    }
+
+    /// Reports names with characters that their user probably does not see, such as the line end of a file. The
+    /// names are used as they are, because a cluster may already have them.
+    ///
+    /// @param line the flags
+    /// @return one warning per flag
+    public static List<String> invisible(CommandLine line) {
+        return Stream.of(
+                        "node-id",
+                        "join-as",
+                        "disco-key",
+                        "http-verify-common-name",
+                        "node-verify-common-name",
+                        "node-verify-server-name")
+                .filter(name -> Invisible.isIn(line.word(name)))
+                .map(name -> "-%s %s has a blank at one end or an invisible character, which counts as part of it"
+                        .formatted(name, GoText.quote(line.word(name))))
+                .toList();
     }
 
     /// Reports arguments that follow the data directory.

@@ -61,7 +61,7 @@ public final class Validation {
         validation.otlp();
         validation.discovery();
         validation.ours();
-        return List.copyOf(validation.problems);
+        return validation.problems.stream().map(GoText::oneLine).toList();
     }
 
     private void reaping() {
@@ -223,6 +223,12 @@ public final class Validation {
         check(!format.equals("line") && !format.equals("json"), "log format must be one of line, or json");
         var id = line.word("node-id");
         check(id.length() > 255 || (id.isBlank() && !id.isEmpty()), "-node-id must have 1 to 255 characters");
+        // an address is the id of a node that is given none
+        for (var name : List.of("node-id", "raft-addr", "raft-adv-addr", "http-addr", "http-adv-addr")) {
+            check(
+                    line.word(name).chars().anyMatch(Character::isISOControl),
+                    "-" + name + " must not contain a line break or another control character");
+        }
         var origin = line.word("http-allow-origin");
         check(!origin.chars().allMatch(c -> c >= ' ' && c <= '~'), "-http-allow-origin must be printable ASCII");
         check(line.whole("bootstrap-expect") < 0, "-bootstrap-expect must not be negative");
@@ -279,7 +285,7 @@ public final class Validation {
     }
 
     private static boolean startsWithHttp(String address) {
-        return address.regionMatches(true, 0, "http", 0, 4);
+        return address.matches("(?is)https?://.*"); // a host may be called http_api
     }
 
     private static boolean exists(String path) {

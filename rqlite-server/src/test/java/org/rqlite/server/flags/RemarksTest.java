@@ -59,6 +59,19 @@ class RemarksTest {
     }
 
     @Test
+    void aNameWithInvisibleCharactersIsShownInQuotes() {
+        var line = parse("data")
+                .with("node-id", "n1 ")
+                .with("join-as", "bob\r")
+                .with("disco-key", "two words")
+                .with("node-verify-common-name", "a\u200bb");
+
+        assertThat(Remarks.invisible(line))
+                .map(remark -> remark.replaceFirst(" has .*", ""))
+                .containsExactly("-node-id \"n1 \"", "-join-as \"bob\\r\"", "-node-verify-common-name \"a\\u200bb\"");
+    }
+
+    @Test
     void launchCommandHidesTheDiscoverySettings() {
         assertThat(LaunchCommand.text(List.of(
                         "-disco-config",

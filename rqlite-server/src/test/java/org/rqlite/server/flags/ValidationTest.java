@@ -133,6 +133,25 @@ class ValidationTest {
         assertThat(problems("a\0b").getFirst()).startsWith("failed to determine absolute data path: ");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"node-id", "raft-addr", "raft-adv-addr", "http-addr", "http-adv-addr"})
+    void aControlCharacterInTheNamesOfANodeIsRefused(String flag) {
+        for (var value : List.of("a\nb:1", "a\033b:1"))
+            assertThat(problems("-" + flag + " " + value + " data"))
+                    .contains("-" + flag + " must not contain a line break or another control character");
+    }
+
+    @Test
+    void aProblemIsOneLineWhateverItQuotes() {
+        assertThat(problems("-auth /no\nsuch data")).containsExactly("/no\\nsuch does not exist");
+    }
+
+    @Test
+    void aHostWhoseNameBeginsWithHttpIsNoUrl() {
+        assertThat(problems("-http-addr http_db:4001 -raft-addr http_db:4002 data"))
+                .isEmpty();
+    }
+
     @Test
     void aLongNodeIdIsRefused() {
         assertThat(problems("-node-id " + "n".repeat(256) + " data"))
