@@ -2,14 +2,12 @@
 package org.rqlite.security;
 
 import java.lang.System.Logger.Level;
-import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.rqlite.api.OverloadedException;
 
@@ -20,6 +18,7 @@ public final class Authorizer {
     private final Optional<Reloaded<Users>> file;
     private final Throttle throttle = new Throttle(System::nanoTime);
     private final HashChecks hashes = new HashChecks();
+    private final Password nobodys = new Password("");
 
     private Authorizer(Optional<Reloaded<Users>> file) {
         this.file = file;
@@ -72,11 +71,13 @@ public final class Authorizer {
                 .flatMap(user -> user.password().plain());
     }
 
-    /// Judges a request. Blocks while a hash is checked, and for up to a second if wrong passwords came from there.
+    /// Judges a request. Blocks while hashes are checked.
     ///
+    /// @param from the client's end of the connection
     /// @param suffices whether these permissions are enough for it
+    /// @throws TooManyGuessesException if the password was not checked, because of the wrong ones before it
     /// @throws org.rqlite.api.OverloadedException if the password could not be checked now
-    public boolean allows(Credentials credentials, InetAddress from, Predicate<Set<Permission>> suffices) {
+    public boolean allows(Credentials credentials, InetSocketAddress from, Predicate<Set<Permission>> suffices) {
         if (file.isEmpty()) return true;
         var users = file.get().get();
         if (suffices.test(users.everybody())) return true;
@@ -92,21 +93,20 @@ public final class Authorizer {
         }
     }
 
-    private Optional<Users.User> authenticate(Users users, Credentials given, InetAddress from)
+    private Optional<Users.User> authenticate(Users users, Credentials given, InetSocketAddress from)
             throws InterruptedException {
         var user = Optional.ofNullable(users.named().get(given.username()));
         var password = user.map(Users.User::password);
-        var right = password.filter(own -> own.isKnown(given.password())).isPresent();
-        if (right && throttle.spares(from, given.username())) return user;
-        var _ = new CountDownLatch(1).await(throttle.delay(from).toNanos(), TimeUnit.NANOSECONDS);
-        var hash = password.filter(Password::isHashed).or(users::decoy);
-        if (!right && hash.isPresent()) {
+        var known = password.filter(own -> own.isKnown(given.password())).isPresent();
+        var fingerprint = password.orElse(nobodys).fingerprint(given);
+        var right = throttle.judge(new Throttle.Attempt(from, given.username(), fingerprint, known), () -> {
+            var hash = password.filter(Password::isHashed).or(users::decoy);
             var own = hash.equals(password);
             // the decoy is another user's: it is not shown the password, which might be known there and take no time
-            right = hashes.matches(hash.get(), own ? given.password() : "", from) && own;
-        }
-        if (right) throttle.admitted(from, given.username());
-        else throttle.failed(from);
+            return hash.isPresent()
+                    && hashes.matches(hash.get(), own ? given.password() : "", from.getAddress())
+                    && own;
+        });
         return right ? user : Optional.empty();
     }
 }

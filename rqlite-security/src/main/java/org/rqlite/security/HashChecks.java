@@ -13,6 +13,8 @@ import org.rqlite.api.OverloadedException;
 
 /// Runs bcrypt on half of the processors at most, for one address after the other (I10). Any thread.
 final class HashChecks {
+    static final String BUSY = "too many password checks are waiting: try again";
+
     private static final int LINES = 61; // a prime: addresses that are alike spread over them
     private static final Duration WAIT_MAX = Duration.ofSeconds(10);
 
@@ -52,7 +54,7 @@ final class HashChecks {
 
     private static void enter(Semaphore turn) throws InterruptedException {
         if (!turn.tryAcquire(WAIT_MAX.toNanos(), TimeUnit.NANOSECONDS)) {
-            throw new OverloadedException("too many password checks are waiting: try again");
+            throw new OverloadedException(BUSY);
         }
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.security;
 
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -61,6 +62,12 @@ public final class Password {
         if (!BCrypt.checkpw(given, stored)) return false;
         matched.set(digest(given));
         return true;
+    }
+
+    /// Tells an attempt at this password from other attempts, and from the same attempt at another password.
+    long fingerprint(Credentials given) {
+        return ByteBuffer.wrap(digest(stored + ":" + given.username() + ":" + given.password()))
+                .getLong();
     }
 
     private byte[] digest(String password) {

@@ -6,12 +6,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.time.Duration;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class AuthorizerTest {
-    private static final InetAddress HERE = InetAddress.ofLiteral("192.0.2.1");
+    private static final InetSocketAddress HERE = new InetSocketAddress(InetAddress.ofLiteral("192.0.2.1"), 1);
     private static final String HASH =
             "$2a$05$CCCCCCCCCCCCCCCCCCCCC.E5YPO9kmyuRGyh0XouQYb4YMJKvyOeW"; // of U*U, by libxcrypt
     private static final String BOB = "[{'username':'bob','password':'%s','perms':['query']}]";
@@ -102,6 +107,28 @@ class AuthorizerTest {
     }
 
     @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "`bob ` | hush | username",
+                "` *` | hush | username",
+                "bob\\u00a0 | hush | username",
+                "b\\nob | hush | username",
+                "bob | hush\\n | password",
+                "bob | ` " + HASH + "` | password"
+            })
+    void invisibleCharactersAreToldWithoutShowingAPassword(String name, String password, String key)
+            throws IOException {
+        var warnings = read("[{'username':'%s','password':'%s'}]".formatted(name, password))
+                .warnings();
+
+        assertThat(warnings.getFirst())
+                .contains("invisible character in the " + key + " of line 1")
+                .doesNotContain("hush", HASH);
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE"})
     void readsWhatWindowsSaves(String charset) throws IOException {
         Files.writeString(file(), "\uFEFF" + BOB.formatted("é").replace('\'', '"') + "\r\n", Charset.forName(charset));
@@ -130,31 +157,52 @@ class AuthorizerTest {
     }
 
     @Test
-    void whoGuessesIsSlowedDownAndNeverLockedOut() throws IOException {
-        var authorizer = read(BOB.formatted("right"));
-        for (var guess = 0; guess < 6; guess++)
-            assertThat(mayQuery(authorizer, "guess" + guess)).isFalse();
+    void ofManyGuessesAtOnceFewAreCheckedAndTheRestIsRefused() throws Exception {
+        var authorizer = read(BOB.formatted(HASH));
 
-        var begun = System.nanoTime();
-        assertThat(mayQuery(authorizer, "right")).isTrue();
+        var verdicts = atOnce(2000, n -> mayQuery(authorizer, "guess" + n));
 
-        assertThat(Duration.ofNanos(System.nanoTime() - begun)).isGreaterThanOrEqualTo(Duration.ofMillis(200));
+        assertThat(verdicts).containsOnly("false", "refused");
+        assertThat(verdicts).filteredOn("false"::equals).hasSizeBetween(10, 20); // a slow machine earns a few more
     }
 
     @Test
-    void theDelayIsBoundedSparesOthersAndIsForgotten() {
-        var now = new AtomicLong();
-        var throttle = new Throttle(now::get);
-        var neighbour = InetAddress.ofLiteral("2001:db8::ffff");
-        for (var guess = 0; guess < 100; guess++) throttle.failed(InetAddress.ofLiteral("2001:db8::" + guess));
-        throttle.admitted(neighbour, "bob");
+    void manyUsersWhoBeginAtOnceBehindOneAddressAreAllLetIn() throws Exception {
+        var users = IntStream.range(0, 30)
+                .mapToObj(n -> "{'username':'u%d','password':'%s','perms':['query']}".formatted(n, HASH));
+        var authorizer = read(users.toList().toString());
 
-        assertThat(throttle.delay(neighbour)).hasSeconds(1);
-        assertThat(throttle.delay(HERE)).isZero();
-        assertThat(throttle.spares(neighbour, "bob")).isTrue();
-        assertThat(throttle.spares(neighbour, "root")).isFalse();
-        now.set(Duration.ofMinutes(10).toNanos());
-        assertThat(throttle.delay(neighbour)).isZero();
+        assertThat(atOnce(
+                        300,
+                        n -> authorizer.allows(
+                                new Credentials("u" + n % 30, "U*U"), HERE, granted -> !granted.isEmpty())))
+                .containsOnly("true");
+    }
+
+    @Test
+    void aRepeatedWrongPasswordUsesNothingUpAndCountsOnceTheFileHasIt() throws Exception {
+        var authorizer = read(BOB.formatted("old"));
+
+        assertThat(atOnce(100, _ -> mayQuery(authorizer, "U*U"))).containsOnly("false");
+        write(BOB.formatted(HASH));
+        settle(authorizer.file().orElseThrow());
+
+        assertThat(mayQuery(authorizer, "U*U")).isTrue();
+    }
+
+    private static List<String> atOnce(int count, IntPredicate attempt) throws InterruptedException {
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            var attempts = IntStream.range(0, count).<Callable<String>>mapToObj(n -> () -> {
+                try {
+                    return String.valueOf(attempt.test(n));
+                } catch (TooManyGuessesException _) {
+                    return "refused";
+                }
+            });
+            return threads.invokeAll(attempts.toList()).stream()
+                    .map(Future::resultNow)
+                    .toList();
+        }
     }
 
     static void settle(Reloaded<?> files) {

@@ -59,6 +59,10 @@ public record ApiLookup(ApiClient client) {
             return new Located.Mistaken("%s requires credentials: set -join-as to a user with the join permission"
                     .formatted(target.text()));
         }
+        if (status == 429) {
+            return new Located.Silent(target.text()
+                    + " has had too many wrong passwords from this address: check the password of -join-as");
+        }
         if (status == 400 && !target.tls())
             return stranger(target, "status 400, which may mean that https:// is needed");
         if (status != 200) return stranger(target, "status " + status);

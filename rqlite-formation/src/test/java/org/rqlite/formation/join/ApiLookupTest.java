@@ -65,6 +65,13 @@ class ApiLookupTest {
     }
 
     @Test
+    void aNodeThatRefusesFurtherPasswordsIsNoStranger() throws IOException {
+        try (var node = StubPort.http(429, "")) {
+            assertThat(ask(node)).asString().startsWith("Silent").contains("too many wrong passwords");
+        }
+    }
+
+    @Test
     void nobodyThereIsNoMistake() {
         // a port of this process's own range: one that was bound a moment ago may be somebody else's now
         var nobody = new HostPort("127.0.0.1", Ports.free());

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.http.route;
 
+import io.helidon.http.HeaderNames;
+import io.helidon.http.HeaderValues;
 import io.helidon.http.Status;
 import java.util.Collections;
 import java.util.Set;
@@ -14,10 +16,12 @@ import org.rqlite.http.params.RequestFault;
 import org.rqlite.security.Authorizer;
 import org.rqlite.security.Credentials;
 import org.rqlite.security.Permission;
+import org.rqlite.security.TooManyGuessesException;
 
 /// Which permission each endpoint asks for. A request is judged by its head alone (H13).
 final class Access {
     private static final int UNAUTHORIZED = 401;
+    private static final int TOO_MANY_REQUESTS = 429;
     private static final Set<Endpoint> OF_JSON = Set.of(
             Endpoint.EXECUTE,
             Endpoint.QUERY,
@@ -61,6 +65,10 @@ final class Access {
             return !authorizer.isEnabled()
                     || authorizer.allows(
                             credentials, exchange.clientAddress(), granted -> suffice(granted, endpoint, exchange));
+        } catch (TooManyGuessesException e) {
+            refused.increment();
+            exchange.header(HeaderValues.create(HeaderNames.RETRY_AFTER, e.seconds()));
+            throw new RequestFault(TOO_MANY_REQUESTS, String.valueOf(e.getMessage()));
         } catch (OverloadedException e) {
             throw new RequestFault(503, String.valueOf(e.getMessage()));
         }
@@ -93,11 +101,13 @@ final class Access {
                 && !Collections.disjoint(granted, Permission.JOINING);
     }
 
-    /// Ends a request with 401 if the fault is that the leader does not allow it.
+    /// Ends a request with 401 or 429 if the fault is that the leader does not allow it.
     ///
     /// @param what in rqlite's word
     static void checkLeader(DatabaseException fault, String what) {
         if (fault instanceof RefusedException refusal && refusal.isUnauthorized())
             throw new RequestFault(UNAUTHORIZED, "remote " + what + " not authorized");
+        if (TooManyGuessesException.isFromPeer(fault))
+            throw new RequestFault(TOO_MANY_REQUESTS, String.valueOf(fault.getMessage()));
     }
 }

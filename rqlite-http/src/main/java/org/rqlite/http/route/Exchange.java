@@ -9,7 +9,6 @@ import io.helidon.webserver.CloseConnectionException;
 import io.helidon.webserver.http.RoutingRequest;
 import io.helidon.webserver.http.RoutingResponse;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -115,15 +114,15 @@ final class Exchange {
                 .orElse(Credentials.ANONYMOUS);
     }
 
-    InetAddress clientAddress() {
-        if (request.remotePeer().address() instanceof InetSocketAddress socket) return socket.getAddress();
+    InetSocketAddress clientAddress() {
+        if (request.remotePeer().address() instanceof InetSocketAddress socket) return socket;
         throw new CloseConnectionException("the client went away before its request was judged");
     }
 
     /// Who sent the request, for the list of running requests and the log.
     Origin origin() {
         var user = Caller.CURRENT.orElse(Credentials.ANONYMOUS) instanceof Credentials given ? given.username() : "";
-        return new Origin(user, clientAddress().getHostAddress());
+        return new Origin(user, clientAddress().getAddress().getHostAddress());
     }
 
     String contentType() {

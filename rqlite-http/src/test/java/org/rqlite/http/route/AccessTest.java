@@ -4,12 +4,18 @@ package org.rqlite.http.route;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -119,6 +125,31 @@ class AccessTest {
             assertThat(node.requests).isEmpty();
             assertThat(ask(node, "GET /debug/vars", "status", "pw").body())
                     .contains("\"auth_fail\": 1,", "\"auth_ok\": 1,");
+        }
+    }
+
+    @Test
+    void guessesSentAtOnceAreBoundedAndKeepNoOtherUserOut() throws IOException {
+        try (var node = start();
+                var client = HttpClient.newHttpClient()) {
+            var status = URI.create("http://127.0.0.1:" + node.address().getPort() + "/status");
+            assertThat(ask(node, "GET /status", "status", "pw").status()).isEqualTo(200);
+
+            var guesses = IntStream.range(0, 60)
+                    .mapToObj(guess -> HttpRequest.newBuilder(status)
+                            .header("Authorization", new Credentials("all", "guess" + guess).header()))
+                    .map(request -> client.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString()))
+                    .toList();
+            var answers = guesses.stream().map(CompletableFuture::join).toList();
+
+            // a slow machine earns a few more meanwhile
+            assertThat(answers).filteredOn(answer -> answer.statusCode() == 401).hasSizeBetween(10, 20);
+            assertThat(answers).filteredOn(answer -> answer.statusCode() != 401).allSatisfy(answer -> {
+                assertThat(answer.statusCode()).isEqualTo(429);
+                assertThat(answer.headers().firstValue("Retry-After")).isPresent();
+                assertThat(answer.body()).startsWith("too many wrong passwords from 127.0.0.1");
+            });
+            assertThat(ask(node, "GET /status", "status", "pw").status()).isEqualTo(200);
         }
     }
 

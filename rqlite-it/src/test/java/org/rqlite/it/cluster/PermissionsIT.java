@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -112,6 +113,36 @@ class PermissionsIT {
                         .as(page)
                         .isTrue();
             }
+        }
+    }
+
+    @Tag("full")
+    @Test
+    void guessesThatReachTheLeaderThroughAnotherNodeAreBounded() throws IOException {
+        var locks = Locks.make(folder);
+        var patient = List.of("-raft-heartbeat-timeout", "10s", "-raft-election-timeout", "10s");
+        var open = Files.writeString(folder.resolve("open.json"), "[{\"username\":\"*\",\"perms\":[\"all\"]}]");
+        try (var cluster = TestCluster.create(ClusterSpec.of(2))) {
+            var leader = cluster.node(1);
+            var follower = cluster.node(2);
+            leader.flags(Locks.all(locks.auth(), patient));
+            follower.flags(
+                    Locks.all(patient, List.of("-auth", open.toString(), "-join-as", "join", "-join", leader.raft())));
+            follower.environment(Map.of("RQLITE_JOIN_PASSWORD", Locks.PASSWORD));
+            cluster.nodes().forEach(cluster::restart);
+            leader.execute("CREATE TABLE t (a)");
+            assertThat(as(follower, "execute").told("POST /db/execute", INSERT)).startsWith("200");
+
+            var answers = IntStream.range(0, 40)
+                    .mapToObj(guess ->
+                            follower.client().as("execute", "guess" + guess).told("POST /db/execute", INSERT))
+                    .toList();
+
+            assertThat(answers).filteredOn(answer -> answer.startsWith("401")).hasSizeBetween(10, 20);
+            assertThat(answers)
+                    .filteredOn(answer -> !answer.startsWith("401"))
+                    .allMatch(answer -> answer.startsWith("429 too many wrong passwords from"));
+            assertThat(as(follower, "admin").told("POST /db/execute", INSERT)).startsWith("200");
         }
     }
 

@@ -2,7 +2,7 @@
 package org.rqlite.store.peer;
 
 import java.io.IOException;
-import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -23,6 +23,7 @@ import org.rqlite.security.Authorizer;
 import org.rqlite.security.Caller;
 import org.rqlite.security.Credentials;
 import org.rqlite.security.Permission;
+import org.rqlite.security.TooManyGuessesException;
 import org.rqlite.store.disk.HeldSnapshot;
 import org.rqlite.store.founding.FoundingMessage;
 
@@ -35,7 +36,7 @@ import org.rqlite.store.founding.FoundingMessage;
 /// @param authorizer of this node
 /// @param caller as the call says
 /// @param address from which it comes
-record AuthorizedHandler(PeerHandler node, Authorizer authorizer, Caller caller, InetAddress address)
+record AuthorizedHandler(PeerHandler node, Authorizer authorizer, Caller caller, InetSocketAddress address)
         implements PeerHandler {
     @Override
     public Greeting greeting() {
@@ -160,8 +161,12 @@ record AuthorizedHandler(PeerHandler node, Authorizer authorizer, Caller caller,
     }
 
     private boolean allows(Predicate<Set<Permission>> suffices) {
-        return authorizer.allows(
-                caller instanceof Credentials given ? given : Credentials.ANONYMOUS, address, suffices);
+        try {
+            return authorizer.allows(
+                    caller instanceof Credentials given ? given : Credentials.ANONYMOUS, address, suffices);
+        } catch (TooManyGuessesException e) {
+            throw e.forPeer();
+        }
     }
 
     private boolean allowsAny(Set<Permission> needed) {

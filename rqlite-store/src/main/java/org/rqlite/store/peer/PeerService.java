@@ -197,7 +197,7 @@ public final class PeerService implements AutoCloseable {
         var caller = Caller.of(Objects.requireNonNullElse(headers.get(Wire.CALLER), ""));
         var socket =
                 (InetSocketAddress) Objects.requireNonNull(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR));
-        return new AuthorizedHandler(handler, security.authorizer(), caller, socket.getAddress());
+        return new AuthorizedHandler(handler, security.authorizer(), caller, socket);
     }
 
     private interface Served {
