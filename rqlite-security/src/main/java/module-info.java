@@ -6,7 +6,7 @@ import org.jspecify.annotations.NullMarked;
 module org.rqlite.security {
     // the common name of a certificate
     requires java.naming;
-    requires org.rqlite.api;
+    requires transitive org.rqlite.api;
     requires org.rqlite.thirdparty.bcrypt;
     requires tools.jackson.core;
     requires static org.jspecify;
