@@ -46,7 +46,7 @@ final class LenientLeaf extends X509Certificate {
 
     @Override
     public boolean @Nullable [] getKeyUsage() {
-        return null;
+        return null; // the JDK takes it for "any use"
     }
 
     @Override

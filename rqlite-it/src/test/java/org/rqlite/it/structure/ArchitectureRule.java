@@ -21,7 +21,9 @@ enum ArchitectureRule {
             .resideInAPackage("org.rqlite.api..")
             .should()
             .dependOnClassesThat()
-            .resideOutsideOfPackages("org.rqlite.api..", "java..", "org.jspecify..")),
+            // the two of javax are in java.base as well
+            .resideOutsideOfPackages(
+                    "org.rqlite.api..", "java..", "javax.net.ssl", "javax.security.auth.x500", "org.jspecify..")),
 
     HTTP_KNOWS_NEITHER_SQLITE_NOR_RATIS_NOR_THE_STORE(noClasses()
             .that()
