@@ -13,4 +13,6 @@ module org.rqlite.api {
     // for those who write a kind of storage for backups
     exports org.rqlite.api.storage;
     exports org.rqlite.api.text;
+    // for clients of other services
+    exports org.rqlite.api.net;
 }

@@ -45,6 +45,7 @@ class ModuleTest {
                         "org.rqlite.api",
                         "org.rqlite.api.disco",
                         "org.rqlite.api.metrics",
+                        "org.rqlite.api.net",
                         "org.rqlite.api.storage",
                         "org.rqlite.api.text");
     }
@@ -59,7 +60,9 @@ class ModuleTest {
                 .filter(other -> !other.isPrimitive())
                 .map(Class::getPackageName);
 
-        assertThat(named).allMatch(name -> name.startsWith("java.") || name.startsWith("org.rqlite.api"));
+        assertThat(named)
+                .allMatch(name ->
+                        name.startsWith("java.") || name.startsWith("javax.") || name.startsWith("org.rqlite.api"));
     }
 
     @ParameterizedTest

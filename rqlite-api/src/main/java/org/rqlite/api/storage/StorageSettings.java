@@ -39,13 +39,16 @@ public interface StorageSettings {
     /// The address of a service; `https://` may be left out.
     ///
     /// @param key in lower case
-    /// @return without a slash at its end; empty if absent or faulty
+    /// @return without a slash at its end; empty if absent or faulty. If the host name has an underscore, it is
+    ///     in `getAuthority()` alone
     default Optional<URI> endpoint(String key) {
         var text = text(key).map(given -> given.contains("://") ? given : "https://" + given);
         if (text.isEmpty()) return Optional.empty();
         try {
             var url = new URI(text.get().replaceFirst("/+$", ""));
-            if (url.getHost() != null && text.get().matches("https?://[^@?#]+")) return Optional.of(url);
+            // the JDK finds no host in a name with an underscore
+            if (new URI(text.get().replace('_', 'x')).getHost() != null
+                    && text.get().matches("https?://[^@?#]+")) return Optional.of(url);
         } catch (URISyntaxException _) { // its message would quote a password
         }
         fault(key, "must be like https://host:port, without user, password or query");

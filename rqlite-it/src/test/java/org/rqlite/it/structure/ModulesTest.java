@@ -69,7 +69,7 @@ class ModulesTest {
         "org.rqlite.disco.dnssrv, org.rqlite.api org.rqlite.disco.config org.dnsjava",
         "org.rqlite.disco.etcd, org.rqlite.api org.rqlite.disco.config org.rqlite.thirdparty.jetcd",
         "org.rqlite.storage.file, org.rqlite.api",
-        "org.rqlite.storage.gcs, org.rqlite.api java.net.http org.rqlite.disco.config",
+        "org.rqlite.storage.gcs, org.rqlite.api org.rqlite.disco.config",
         "org.rqlite.storage.s3, org.rqlite.api org.rqlite.thirdparty.aws",
         "org.rqlite.thirdparty.aws, org.slf4j java.xml",
         "org.rqlite.thirdparty.jetcd, org.slf4j java. jdk. io.netty. io.vertx.core com.google.common dev.failsafe.core",
@@ -81,7 +81,7 @@ class ModulesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "org.rqlite.api, org.rqlite.api org.rqlite.api.disco org.rqlite.api.metrics org.rqlite.api.storage org.rqlite.api.text",
+        "org.rqlite.api, org.rqlite.api org.rqlite.api.disco org.rqlite.api.metrics org.rqlite.api.net org.rqlite.api.storage org.rqlite.api.text",
         "org.rqlite.disco.config, org.rqlite.disco.config",
         "org.rqlite.disco.consul, ''",
         "org.rqlite.disco.dns, ''",

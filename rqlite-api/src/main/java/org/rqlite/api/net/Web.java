@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.rqlite.api.net;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.net.Authenticator;
+import java.net.HttpURLConnection;
+import java.net.PasswordAuthentication;
+import java.net.Proxy;
+import java.net.URI;
+import java.security.cert.CertificateParsingException;
+import java.security.cert.X509Certificate;
+import java.util.Base64;
+import java.util.Collection;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
+import javax.net.ssl.SSLSocketFactory;
+import org.jspecify.annotations.Nullable;
+
+/// Opens HTTP connections to services outside the cluster, with the proxies and the certificate authorities of this
+/// machine. A host name may have an underscore. Any thread may use it.
+///
+/// The JDK sends a proxy's password in `CONNECT` only if the property `jdk.http.auth.tunneling.disabledSchemes` is
+/// empty before its first HTTP connection. `rqlited` sets it so.
+public final class Web {
+    private static final int CONNECT_MILLIS_MAX = 10_000;
+    private static final int SILENCE_MILLIS_MAX = 60_000;
+    private static final Integer DNS_NAME = 2; // RFC 5280, 4.2.1.6
+
+    private final Map<String, String> environment;
+    private final String bundleVariable;
+    private final AtomicReference<@Nullable SSLSocketFactory> made = new AtomicReference<>(); // at the first use of TLS
+    private final Proxies proxies;
+    // one for all connections, or the JDK would reuse none
+    private final Authenticator login = new Authenticator() {
+        @Override
+        protected @Nullable PasswordAuthentication getPasswordAuthentication() {
+            if (getRequestorType() != RequestorType.PROXY) return null;
+            return proxies.login(getRequestingURL()).orElse(null);
+        }
+    };
+
+    /// Reads nothing yet.
+    ///
+    /// @param environment the variables of a process
+    /// @param bundleVariable as for [TrustStore#ofMachine(Map, String)]
+    public Web(Map<String, String> environment, String bundleVariable) {
+        this.environment = Map.copyOf(environment);
+        this.bundleVariable = bundleVariable;
+        this.proxies = new Proxies(this.environment);
+    }
+
+    /// Prepares a request. It follows no redirect, and waits 10 seconds for the connection and a minute for each read.
+    ///
+    /// @param url with `http` or `https`
+    /// @return not connected yet
+    /// @throws IOException if the URL or the variable of its proxy cannot be used
+    public HttpURLConnection open(URI url) throws IOException {
+        if (!String.valueOf(url.getScheme()).matches("(?i)https?"))
+            throw new IOException("the URL must begin with http:// or https://");
+        var target = url.toURL();
+        var proxy = proxies.of(target);
+        // without a variable, the JVM's own properties count
+        var connection =
+                (HttpURLConnection) (proxy.isPresent() ? target.openConnection(proxy.get()) : target.openConnection());
+        connection.setConnectTimeout(CONNECT_MILLIS_MAX);
+        connection.setReadTimeout(SILENCE_MILLIS_MAX);
+        connection.setInstanceFollowRedirects(false);
+        connection.setUseCaches(false);
+        var user = proxy.filter(way -> way.type() == Proxy.Type.HTTP).flatMap(_ -> proxies.login(target));
+        if (connection instanceof HttpsURLConnection secure) {
+            secure.setSSLSocketFactory(sockets());
+            if (target.getHost().contains("_")) secure.setHostnameVerifier(Web::isNamed);
+            if (user.isPresent()) secure.setAuthenticator(login); // a header would go to the service
+        } else if (user.isPresent()) { // in advance, because a body that is streamed cannot be sent again
+            var text = user.get().getUserName() + ":" + new String(user.get().getPassword());
+            connection.setRequestProperty(
+                    "Proxy-Authorization", "Basic " + Base64.getEncoder().encodeToString(text.getBytes(UTF_8)));
+        }
+        return connection;
+    }
+
+    private SSLSocketFactory sockets() {
+        var known = made.get();
+        if (known == null)
+            known = TrustStore.ofMachine(environment, bundleVariable).sockets();
+        made.set(known);
+        return known;
+    }
+
+    /// The JDK has checked the chain, but compares no name that has an underscore. A wildcard stands for the whole
+    /// first label (RFC 9525, 6.3).
+    private static boolean isNamed(String host, SSLSession session) {
+        try {
+            var wildcard = host.replaceFirst("^[^.]+\\.", "*.");
+            return Stream.ofNullable(((X509Certificate) session.getPeerCertificates()[0]).getSubjectAlternativeNames())
+                    .flatMap(Collection::stream)
+                    .filter(entry -> DNS_NAME.equals(entry.getFirst()))
+                    .map(entry -> String.valueOf(entry.get(1)))
+                    .anyMatch(name -> name.equalsIgnoreCase(host) || name.equalsIgnoreCase(wildcard));
+        } catch (SSLPeerUnverifiedException | CertificateParsingException _) {
+            return false;
+        }
+    }
+}
