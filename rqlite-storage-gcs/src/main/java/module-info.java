@@ -4,7 +4,6 @@ import org.jspecify.annotations.NullMarked;
 /// Storage of type `gcs` for backups. Exports nothing.
 @NullMarked
 module org.rqlite.storage.gcs {
-    requires java.net.http;
     requires org.rqlite.api;
     // reads JSON
     requires org.rqlite.disco.config;

@@ -11,4 +11,7 @@ module org.rqlite.storage.s3 {
 
     provides org.rqlite.api.storage.StorageProvider with
             org.rqlite.storage.s3.S3StorageProvider;
+    // for the SDK
+    provides software.amazon.awssdk.http.SdkHttpService with
+            org.rqlite.storage.s3.S3Connections;
 }

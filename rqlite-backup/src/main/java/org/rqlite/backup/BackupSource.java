@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.net.URLDecoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,10 +16,14 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.regex.Matcher;
+import org.jspecify.annotations.Nullable;
 import org.rqlite.api.BackupSink;
+import org.rqlite.api.net.Web;
 import org.rqlite.api.storage.ResumingStream;
 import org.rqlite.api.storage.Storage;
 import org.rqlite.api.storage.StorageProvider;
@@ -29,7 +34,8 @@ import org.rqlite.api.storage.StorageSettings;
 /// @param kinds of storage, by type
 public record BackupSource(Map<String, StorageProvider> kinds) {
     private static final String WEB = "https?://.*";
-    private static final int SILENCE_MILLIS_MAX = 60_000;
+    private static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);
+    private static final int REDIRECTS_MAX = 10;
 
     /// Reads a backup.
     Download.Done read(BackupPlace place, BackupSink sink) throws IOException {
@@ -105,32 +111,32 @@ public record BackupSource(Map<String, StorageProvider> kinds) {
     private static Download ofWeb(String place) throws IOException {
         try {
             var url = new URI(place);
+            var web = new Web(System.getenv(), "");
             var shown = place.replaceFirst("//[^/]*@", "//").replaceFirst("[?#].*", "");
             var sum = Optional.<String>empty();
             var sumMillis = 0L;
             if (url.getQuery() == null) { // a signed URL is good for one object
-                var beside = connect(new URI(place + Storage.SUM_SUFFIX));
+                var beside = get(web, new URI(place + Storage.SUM_SUFFIX), 0);
                 if (beside.getResponseCode() == HttpURLConnection.HTTP_OK) sum = Sha256.read(beside.getInputStream());
                 sumMillis = beside.getLastModified();
                 beside.disconnect();
             }
-            var answer = connect(url);
+            var answer = get(web, url, 0);
             if (answer.getResponseCode() != HttpURLConnection.HTTP_OK)
                 throw new IOException(shown + " answers with status " + answer.getResponseCode());
             var binding = answer.getLastModified() <= sumMillis;
-            return new Download(shown, resuming(url, answer), sum.map(text -> new Download.Sum(text, binding)));
+            return new Download(shown, resuming(web, url, answer), sum.map(text -> new Download.Sum(text, binding)));
         } catch (URISyntaxException e) {
             throw new IOException("the URL is malformed: " + e.getReason());
         }
     }
 
     // only a strong ETag tells that two answers are of the same bytes (RFC 9110, 8.8.1)
-    private static InputStream resuming(URI url, HttpURLConnection first) throws IOException {
+    private static InputStream resuming(Web web, URI url, HttpURLConnection first) throws IOException {
         var tag = first.getHeaderField("ETag");
         if (tag == null || tag.startsWith("W/")) return first.getInputStream();
         return new ResumingStream(first.getInputStream(), first.getContentLengthLong(), offset -> {
-            var answer = connect(url);
-            answer.setRequestProperty("Range", "bytes=" + offset + "-");
+            var answer = get(web, url, offset);
             var body = answer.getInputStream();
             var range = Optional.ofNullable(answer.getHeaderField("Content-Range"));
             if (tag.equals(answer.getHeaderField("ETag"))) return Optional.of(ResumingStream.at(body, range, offset));
@@ -139,18 +145,40 @@ public record BackupSource(Map<String, StorageProvider> kinds) {
         });
     }
 
-    private static HttpURLConnection connect(URI url) throws IOException {
-        var connection = (HttpURLConnection) url.toURL().openConnection();
-        connection.setConnectTimeout(SILENCE_MILLIS_MAX);
-        connection.setReadTimeout(SILENCE_MILLIS_MAX);
-        if (url.getUserInfo() != null) {
-            connection.setRequestProperty(
-                    "Authorization",
-                    "Basic "
-                            + Base64.getEncoder()
-                                    .encodeToString(url.getUserInfo().getBytes(UTF_8)));
+    /// Follows redirects, each by the proxy for its own host, and none from HTTPS to HTTP.
+    private static HttpURLConnection get(Web web, URI first, long offset) throws IOException {
+        var url = first;
+        for (var redirects = 0; redirects <= REDIRECTS_MAX; redirects++) {
+            var connection = web.open(url);
+            var user = connection.getURL().getUserInfo();
+            if (user != null) {
+                var login = URLDecoder.decode(user.replace("+", "%2B"), UTF_8).getBytes(UTF_8);
+                connection.setRequestProperty(
+                        "Authorization", "Basic " + Base64.getEncoder().encodeToString(login));
+            }
+            if (offset > 0) connection.setRequestProperty("Range", "bytes=" + offset + "-");
+            if (!REDIRECTS.contains(connection.getResponseCode())) return connection;
+            var location = connection.getHeaderField("Location");
+            connection.disconnect();
+            url = redirected(url, location);
         }
-        return connection;
+        throw new IOException("the server redirects more than " + REDIRECTS_MAX + " times");
+    }
+
+    private static URI redirected(URI from, @Nullable String location) throws IOException {
+        if (location == null) throw new IOException("the server redirects, but does not say where");
+        try {
+            var to = from.resolve(new URI(location));
+            if ("https".equalsIgnoreCase(from.getScheme()) && !"https".equalsIgnoreCase(to.getScheme()))
+                throw new IOException("the server redirects from HTTPS to an address without TLS");
+            // the user and the password go along to the same server only
+            var server = String.valueOf(from.getRawAuthority()).replaceFirst(".*@", "");
+            if (!server.equals(to.getRawAuthority()) || !from.getScheme().equals(to.getScheme())) return to;
+            return new URI(
+                    to.toString().replaceFirst("//[^/?#]*", Matcher.quoteReplacement("//" + from.getRawAuthority())));
+        } catch (URISyntaxException e) {
+            throw new IOException("the server redirects to a malformed URL: " + e.getReason());
+        }
     }
 
     private record OfUrl(Map<String, String> values) implements StorageSettings {

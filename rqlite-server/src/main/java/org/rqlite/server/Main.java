@@ -15,6 +15,8 @@ final class Main {
     ///
     /// @param arguments flags, then the data directory
     public static void main(String[] arguments) {
+        // the JDK would keep the password of HTTPS_PROXY out of CONNECT
+        System.setProperty("jdk.http.auth.tunneling.disabledSchemes", "");
         // names come and change while a cluster forms; the JDK would keep an answer for 30 s and a failure for 10 s,
         // whatever its TTL, and reads this once, before the first look-up
         Security.setProperty("networkaddress.cache.ttl", "0");

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterAll;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.rqlite.api.storage.Storage;
 import org.rqlite.it.LoadFile;
 import org.rqlite.it.fault.Command;
@@ -76,6 +78,20 @@ class S3StorageIT extends RemoteStorageContract {
 
         assertThat(ended.said()).contains("ignoring the stored checksum", "100  theirs");
         assertThat(ended.status()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/slash/main", "//slashes", ""})
+    void aPathThatBeginsWithASlashIsListed(String folder) throws IOException {
+        try (var storage = in(folder)) {
+            storage.put(NAME, copy(10));
+            var names = new ArrayList<String>();
+
+            storage.list(names::add);
+
+            assertThat(names).containsOnlyOnce(NAME);
+            assertHolds(storage, copy(10));
+        }
     }
 
     private static Given settings(String folder) {

@@ -5,31 +5,23 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.CharacterCodingException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import org.rqlite.api.TextEncoding;
+import org.rqlite.api.net.Web;
 import org.rqlite.disco.config.JsonDocument;
 
 /// Sends requests in the name of a service account, again if the trouble may pass.
-final class GcsClient implements AutoCloseable {
+final class GcsClient {
     private static final int TRIES = 4;
     private static final Duration FIRST_PAUSE = Duration.ofMillis(250);
-    private static final Duration CONNECT_MAX = Duration.ofSeconds(10);
     private static final Duration REQUEST_MAX = Duration.ofMinutes(5);
     private static final int TOKEN_MARGIN_SECONDS = 120;
 
-    private final HttpClient http = HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(CONNECT_MAX)
-            .proxy(new EnvironmentProxy(System.getenv()))
-            .build();
+    private final Web web = new Web(System.getenv(), "");
     private final URI endpoint;
     private final String keyFile; // read for each token, so that a key can be exchanged
     private volatile String token = "";
@@ -41,25 +33,26 @@ final class GcsClient implements AutoCloseable {
     }
 
     /// @param target path and query, encoded
-    HttpRequest.Builder request(String target) {
-        return HttpRequest.newBuilder(URI.create(endpoint + target));
+    GcsRequest request(String target) {
+        return new GcsRequest(URI.create(endpoint + target));
     }
 
     /// Sends what may be sent twice.
     ///
     /// @param expected statuses besides those of success
     /// @return the caller closes its body
-    HttpResponse<InputStream> send(HttpRequest.Builder request, Set<Integer> expected) throws IOException {
-        var answer = persist(request.setHeader("Authorization", "Bearer " + token()));
-        if (answer.statusCode() == 401) {
+    GcsRequest.Answer send(GcsRequest request, Set<Integer> expected) throws IOException {
+        var answer = persist(request.header("Authorization", "Bearer " + token()));
+        if (answer.status() == 401) {
             answer.body().close();
             renewal = Instant.MIN;
-            answer = persist(request.setHeader("Authorization", "Bearer " + token()));
+            answer = persist(request.header("Authorization", "Bearer " + token()));
         }
-        if (answer.statusCode() / 100 == 2 || expected.contains(answer.statusCode())) return answer;
-        var cure = switch (answer.statusCode()) {
+        if (answer.status() / 100 == 2 || expected.contains(answer.status())) return answer;
+        var cure = switch (answer.status()) {
             case 401, 403 -> ": give the service account the role Storage Object User on the bucket";
             case 404 -> ": create the bucket, or check its name";
+            case 407 -> ": check the user and the password in the variable of the proxy";
             default -> "";
         };
         throw new IOException(refusal(answer, "error/message") + cure);
@@ -69,7 +62,7 @@ final class GcsClient implements AutoCloseable {
         var now = Instant.now();
         if (now.isBefore(renewal)) return token;
         var answer = persist(ServiceAccount.read(keyFile).tokenRequest(now));
-        if (answer.statusCode() != 200) {
+        if (answer.status() != 200) {
             throw new IOException("no access token, " + refusal(answer, "error_description")
                     + ": check the key file and this machine's clock");
         }
@@ -80,18 +73,17 @@ final class GcsClient implements AutoCloseable {
         return token;
     }
 
-    private HttpResponse<InputStream> persist(HttpRequest.Builder builder) throws IOException {
-        var request = builder.timeout(REQUEST_MAX).build();
+    private GcsRequest.Answer persist(GcsRequest request) throws IOException {
         for (var tried = 1; ; tried++) {
             try {
-                var answer = http.send(request, BodyHandlers.ofInputStream());
-                var status = answer.statusCode();
+                var answer = request.send(web, REQUEST_MAX);
+                var status = answer.status();
                 if (tried == TRIES || (status != 408 && status != 429 && status < 500)) return answer;
                 answer.body().close();
             } catch (IOException e) {
                 if (tried == TRIES)
                     throw new IOException(
-                            "no answer from " + request.uri().getHost() + ", " + e
+                            "no answer from " + request.url().getAuthority() + ", " + e
                                     + ": check the endpoint and the network",
                             e);
             } catch (InterruptedException _) {
@@ -121,8 +113,8 @@ final class GcsClient implements AutoCloseable {
         return new IOException(name + " is missing");
     }
 
-    private static String refusal(HttpResponse<InputStream> answer, String field) {
-        var status = "status " + answer.statusCode();
+    private static String refusal(GcsRequest.Answer answer, String field) {
+        var status = "status " + answer.status();
         try {
             return status
                     + json(answer.body())
@@ -132,10 +124,5 @@ final class GcsClient implements AutoCloseable {
         } catch (IOException _) { // a proxy's page
             return status;
         }
-    }
-
-    @Override
-    public void close() {
-        http.shutdownNow();
     }
 }

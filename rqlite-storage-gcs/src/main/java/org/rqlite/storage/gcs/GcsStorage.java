@@ -9,9 +9,6 @@ import java.io.OutputStream;
 import java.io.RandomAccessFile;
 import java.net.URI;
 import java.net.URLEncoder;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +25,7 @@ import org.rqlite.disco.config.JsonDocument;
 
 /// The objects of a bucket whose names begin as the backup's does, up to its last slash.
 ///
-/// @param client closed with this
+/// @param client sends the requests
 /// @param bucket exists
 /// @param path whole name of the backup
 record GcsStorage(GcsClient client, String bucket, String path) implements Storage {
@@ -55,10 +52,9 @@ record GcsStorage(GcsClient client, String bucket, String path) implements Stora
                 .formatted(JsonDocument.quoted(folder() + name), crc(copy.file()), copy.index(), SUM, copy.sha256());
         var begin = client.request("/upload" + objects() + "?uploadType=resumable")
                 .header("Content-Type", "application/json; charset=UTF-8")
-                .POST(BodyPublishers.ofString(facts));
+                .post(facts);
         var session = done(begin, Set.of())
-                .headers()
-                .firstValue("Location")
+                .header("Location")
                 .orElseThrow(() -> new IOException("the service did not start the upload: check the endpoint"));
         try (var file = new RandomAccessFile(copy.file().toFile(), "r")) {
             sendParts(file, URI.create(session));
@@ -73,14 +69,13 @@ record GcsStorage(GcsClient client, String bucket, String path) implements Stora
             var length = (int) Math.min(part.length, size - at);
             file.seek(at);
             file.readFully(part, 0, length);
-            var request = HttpRequest.newBuilder(session)
+            var request = new GcsRequest(session)
                     .header("Content-Range", "bytes " + at + "-" + (at + length - 1) + "/" + size)
-                    .PUT(BodyPublishers.ofByteArray(part, 0, length));
+                    .put(part, length);
             var answer = done(request, Set.of(INCOMPLETE));
-            if (answer.statusCode() != INCOMPLETE) return;
+            if (answer.status() != INCOMPLETE) return;
             // it may have kept less than it was sent
-            long kept = answer.headers()
-                    .firstValue("Range")
+            long kept = answer.header("Range")
                     .map(range -> Long.parseLong(range.substring(range.indexOf('-') + 1)) + 1)
                     .orElse(0L);
             if (kept <= at) stalls++;
@@ -101,7 +96,7 @@ record GcsStorage(GcsClient client, String bucket, String path) implements Stora
     @Override
     public void putText(String name, String text) throws IOException {
         var request = client.request("/upload" + objects() + "?uploadType=media&name=" + encoded(folder() + name));
-        done(request.header("Content-Type", "text/plain").POST(BodyPublishers.ofString(text)), Set.of());
+        done(request.header("Content-Type", "text/plain").post(text), Set.of());
     }
 
     @Override
@@ -120,11 +115,11 @@ record GcsStorage(GcsClient client, String bucket, String path) implements Stora
         // the bytes that the sum is of, whatever is uploaded meanwhile
         var query = "?alt=media&generation=" + encoded(GcsClient.required(facts.get(), "generation"));
         var answer = client.send(client.request(object(name) + query), Set.of(NOT_FOUND));
-        if (answer.statusCode() == NOT_FOUND) {
+        if (answer.status() == NOT_FOUND) {
             answer.body().close();
             throw new IOException("the object was replaced while it was being read: try again");
         }
-        var size = answer.headers().firstValueAsLong("Content-Length").orElse(-1);
+        var size = answer.connection().getContentLengthLong();
         var bytes = new ResumingStream(answer.body(), size, offset -> rest(object(name) + query, offset));
         return Optional.of(new Content(bytes, facts.get().text("metadata", SUM)));
     }
@@ -133,8 +128,8 @@ record GcsStorage(GcsClient client, String bucket, String path) implements Stora
     private Optional<InputStream> rest(String generation, long offset) throws IOException {
         var answer =
                 client.send(client.request(generation).header("Range", "bytes=" + offset + "-"), Set.of(NOT_FOUND));
-        if (answer.statusCode() != NOT_FOUND)
-            return Optional.of(ResumingStream.at(answer.body(), answer.headers().firstValue("Content-Range"), offset));
+        if (answer.status() != NOT_FOUND)
+            return Optional.of(ResumingStream.at(answer.body(), answer.header("Content-Range"), offset));
         answer.body().close();
         return Optional.empty();
     }
@@ -142,7 +137,7 @@ record GcsStorage(GcsClient client, String bucket, String path) implements Stora
     private Optional<JsonDocument> facts(String name) throws IOException {
         var answer = client.send(client.request(object(name)), Set.of(NOT_FOUND));
         try (var body = answer.body()) {
-            return answer.statusCode() == NOT_FOUND ? Optional.empty() : Optional.of(GcsClient.json(body));
+            return answer.status() == NOT_FOUND ? Optional.empty() : Optional.of(GcsClient.json(body));
         }
     }
 
@@ -160,16 +155,14 @@ record GcsStorage(GcsClient client, String bucket, String path) implements Stora
 
     @Override
     public void delete(String name) throws IOException {
-        done(client.request(object(name)).DELETE(), Set.of(NOT_FOUND));
+        done(client.request(object(name)).delete(), Set.of(NOT_FOUND));
     }
 
     @Override
-    public void close() {
-        client.close();
-    }
+    public void close() {} // the JDK closes idle connections by itself
 
     /// For an answer whose body says nothing of use.
-    private HttpResponse<?> done(HttpRequest.Builder request, Set<Integer> expected) throws IOException {
+    private GcsRequest.Answer done(GcsRequest request, Set<Integer> expected) throws IOException {
         var answer = client.send(request, expected);
         answer.body().close();
         return answer;

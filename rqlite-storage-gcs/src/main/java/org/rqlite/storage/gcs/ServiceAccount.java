@@ -7,8 +7,6 @@ import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -56,7 +54,7 @@ final class ServiceAccount {
     }
 
     /// The request for an access token.
-    HttpRequest.Builder tokenRequest(Instant now) {
+    GcsRequest tokenRequest(Instant now) {
         var claims = "{\"iss\":%s,\"scope\":\"%s\",\"aud\":%s,\"iat\":%s,\"exp\":%s}"
                 .formatted(
                         JsonDocument.quoted(email),
@@ -68,9 +66,9 @@ final class ServiceAccount {
                 encoded("{\"alg\":\"RS256\",\"typ\":\"JWT\"}".getBytes(UTF_8)) + "." + encoded(claims.getBytes(UTF_8));
         var form = "grant_type=urn%3Aietf%3Aparams%3Aoauth%3Agrant-type%3Ajwt-bearer&assertion=" + signed + "."
                 + encoded(signature(signed));
-        return HttpRequest.newBuilder(tokens)
+        return new GcsRequest(tokens)
                 .header("Content-Type", "application/x-www-form-urlencoded")
-                .POST(BodyPublishers.ofString(form));
+                .post(form);
     }
 
     private byte[] signature(String text) {

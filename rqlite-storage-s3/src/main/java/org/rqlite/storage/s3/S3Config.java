@@ -4,14 +4,17 @@ package org.rqlite.storage.s3;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.rqlite.api.storage.StorageSettings;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
-import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
+import software.amazon.awssdk.endpoints.EndpointUrl;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.S3ClientBuilder;
+import software.amazon.awssdk.services.s3.endpoints.S3EndpointProvider;
 
 /// Where the bucket is, and who asks.
 ///
@@ -28,8 +31,6 @@ record S3Config(
         String bucket,
         String path,
         boolean pathStyle) {
-    private static final Duration CONNECT_MAX = Duration.ofSeconds(10);
-    private static final Duration SILENCE_MAX = Duration.ofMinutes(1);
     private static final Duration REQUEST_MAX = Duration.ofMinutes(5);
 
     static S3Config read(StorageSettings settings) {
@@ -65,19 +66,15 @@ record S3Config(
 
     /// Makes a client, which may ask the machine's metadata service for the region.
     S3Client client() {
-        var scheme = endpoint.map(URI::getScheme).orElse("https"); // picks HTTP_PROXY or HTTPS_PROXY
         var builder = S3Client.builder()
-                .httpClientBuilder(UrlConnectionHttpClient.builder()
-                        .connectionTimeout(CONNECT_MAX)
-                        .socketTimeout(SILENCE_MAX)
-                        .proxyConfiguration(proxy -> proxy.scheme(scheme)))
+                .httpClientBuilder(new S3Connections())
                 .overrideConfiguration(all -> all.apiCallAttemptTimeout(REQUEST_MAX))
                 // many other services refuse the newer checksums and signed chunks; all know Content-MD5
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
                 .serviceConfiguration(service -> service.chunkedEncodingEnabled(false))
                 .forcePathStyle(pathStyle);
-        endpoint.ifPresent(builder::endpointOverride);
+        endpoint.ifPresent(url -> direct(builder, url));
         keys.map(StaticCredentialsProvider::create).ifPresent(builder::credentialsProvider);
         region.or(() -> variable("AWS_REGION"))
                 .or(() -> variable("AWS_DEFAULT_REGION"))
@@ -85,5 +82,23 @@ record S3Config(
                 .map(Region::of)
                 .ifPresent(builder::region);
         return builder.build();
+    }
+
+    /// The SDK refuses an endpoint with an underscore in its host name, but not a request. So it applies its rules to a
+    /// stand-in of the same length, and the real name is put back before the request is signed.
+    private static void direct(S3ClientBuilder builder, URI url) {
+        if (url.getHost() != null) {
+            builder.endpointOverride(url);
+            return;
+        }
+        var host = url.getAuthority().replaceFirst(":\\d*$", "");
+        var rules = S3EndpointProvider.defaultProvider();
+        builder.endpointOverride(URI.create(url.toString().replaceFirst(Pattern.quote(host), host.replace('_', 'x'))));
+        builder.endpointProvider(request -> rules.resolveEndpoint(request).thenApply(found -> {
+            var at = found.endpointUrl();
+            var bucket = at.host().substring(0, at.host().length() - host.length());
+            var real = EndpointUrl.fromComponents(at.scheme(), bucket + host, at.port(), at.encodedPath());
+            return found.toBuilder().endpointUrl(real).build();
+        }));
     }
 }

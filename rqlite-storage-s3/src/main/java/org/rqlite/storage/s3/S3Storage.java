@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rqlite.api.storage.ResumingStream;
 import org.rqlite.api.storage.Storage;
@@ -118,17 +119,37 @@ final class S3Storage implements Storage {
                 .findAny();
     }
 
+    /// Amazon keeps a slash at the beginning of a key. MinIO drops it from a key, but not from the prefix of a list.
     @Override
     public void list(Consumer<String> names) throws IOException {
         var folder = config.folder();
         try {
-            var pages = client().listObjectsV2Paginator(request ->
-                    request.bucket(config.bucket()).prefix(folder).delimiter("/"));
-            for (var object : pages.contents())
-                names.accept(object.key().substring(object.key().lastIndexOf('/') + 1));
+            if (!folder.startsWith("/") || !dropsSlashes()) names(folder).forEach(names);
+            else names(folder.replaceFirst("^/+", "")).forEach(names);
         } catch (SdkException e) {
             throw failure(e);
         }
+    }
+
+    /// Whether the folder is listed without its first slashes. Elsewhere that is another folder, whose objects are not
+    /// found in this one.
+    private boolean dropsSlashes() throws IOException {
+        try {
+            if (names(config.folder()).findAny().isPresent()) return false;
+        } catch (AwsServiceException e) {
+            if (e.statusCode() != 400) throw e;
+            return true; // MinIO refuses two slashes in a prefix
+        }
+        var any = names(config.folder().replaceFirst("^/+", "")).findFirst();
+        return any.isPresent() && find(any.get()).isPresent();
+    }
+
+    private Stream<String> names(String prefix) {
+        var pages = client().listObjectsV2Paginator(request ->
+                request.bucket(config.bucket()).prefix(prefix).delimiter("/"));
+        return pages.contents().stream()
+                .map(object -> object.key().substring(object.key().lastIndexOf('/') + 1))
+                .filter(name -> !name.isEmpty()); // consoles make an object for the folder itself
     }
 
     @Override
@@ -163,7 +184,7 @@ final class S3Storage implements Storage {
         }
     }
 
-    private static IOException failure(SdkException failed) {
+    private IOException failure(SdkException failed) {
         if (failed instanceof AwsServiceException refused) {
             var details = refused.awsErrorDetails();
             var said = details == null || details.errorCode() == null
@@ -184,11 +205,15 @@ final class S3Storage implements Storage {
         return new IOException(message + ": check the endpoint, force_path_style and the network", failed);
     }
 
-    private static String cure(int status) {
+    private String cure(int status) {
+        if (status == 400
+                && config.endpoint().filter(url -> url.getHost() == null).isPresent())
+            return ": MinIO refuses a host name with an underscore, so give it an alias without one; or check region";
         return switch (status) {
             case 301, 307, 400 -> ": check region, endpoint and force_path_style";
             case 401, 403 -> ": check the credentials, their permissions and this machine's clock";
             case 404 -> ": create the bucket, or check its name";
+            case 407 -> ": check the user and the password in the variable of the proxy";
             default -> "";
         };
     }
