@@ -81,7 +81,7 @@ public final class AutoBackups implements AutoCloseable {
         if (loop != null) loop.beginStop();
     }
 
-    /// Makes the last upload if this node led, in 23 seconds at most. After [#beginStop()], while the store is open.
+    /// Makes the last upload if this node led, in 9 seconds at most. After [#beginStop()], while the store is open.
     @Override
     public void close() {
         if (loop != null) loop.finish();

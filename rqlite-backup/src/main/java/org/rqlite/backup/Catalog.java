@@ -136,6 +136,19 @@ public record Catalog(Storage storage, boolean stamped) implements AutoCloseable
         }
     }
 
+    /// Looks for a backup that was just stored as a restore would, and reads its beginning.
+    ///
+    /// @return what is wrong with it; empty if nothing is
+    /// @throws IOException if the storage does not tell
+    Optional<String> flaw(String name) throws IOException {
+        if (stamped && !stampedNames().contains(name)) return Optional.of("the storage does not list it");
+        var content = storage.get(name);
+        if (content.isEmpty()) return Optional.of("the storage does not find it");
+        try (var bytes = content.get().bytes()) {
+            return bytes.read() < 0 ? Optional.of("the storage returns it empty") : Optional.empty();
+        }
+    }
+
     /// Whether a cluster whose restore failed may write here. It takes a location without backups for itself.
     boolean claim(UUID cluster) throws IOException {
         var owner = storage.get(storage.name() + OWNER_SUFFIX);

@@ -13,8 +13,10 @@ final class UploadLoop {
     private static final long LOOK_NANOS = Duration.ofMillis(200).toNanos();
     private static final long RETRY_CAP_SECONDS_MIN = 30;
     private static final long RETRY_CAP_SECONDS_MAX = 600;
-    private static final Duration LAST_MAX = Duration.ofSeconds(20); // Kubernetes kills after 30 unless told otherwise
-    private static final Duration GRACE = Duration.ofSeconds(5); // for an upload that is under way, and its checksum
+    // with CLEAN_UP_MAX and the rest of a stop under 12 s: rqlite's Helm chart kills a node after 15 s
+    private static final Duration LAST_MAX = Duration.ofSeconds(8);
+    private static final Duration CLEAN_UP_MAX = Duration.ofMillis(500);
+    private static final Duration GRACE = Duration.ofSeconds(3); // for an upload that is under way, and its checksum
     private static final Duration END_MAX = Duration.ofSeconds(3);
     // when a whole cluster is stopped, the leader may lose its majority before its own turn comes
     private static final Duration LEAD_LASTS = Duration.ofMinutes(1);
@@ -107,7 +109,7 @@ final class UploadLoop {
                         .daemon()
                         .name("uploader")
                         .start(() -> uploader.run(() -> Optional.of(late).filter(_ -> System.nanoTime() - end > 0)));
-                if (!last.join(END_MAX.plusNanos(end - System.nanoTime()))) Uploader.LOG.log(Level.WARNING, late);
+                if (!last.join(CLEAN_UP_MAX.plusNanos(end - System.nanoTime()))) Uploader.LOG.log(Level.WARNING, late);
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

@@ -28,6 +28,7 @@ final class Uploader {
     private Known known = new Known("", "", -1);
     private boolean untidy; // the known backup may lack its checksum, or old ones may be left
     private boolean readable; // a look at the storage has ever succeeded
+    private boolean proven; // an upload was read back, or the storage has refused that
     private boolean blind; // the last look at the storage failed, and the log has said so
 
     /// The backup that holds the database as of an index.
@@ -134,6 +135,25 @@ final class Uploader {
                     "completed auto upload of " + size + " bytes to " + location + " in " + GoDuration.format(took));
         } finally {
             Files.deleteIfExists(file);
+        }
+        if (!proven) readBack(known.name(), calledOff);
+    }
+
+    /// A backup that no restore would find counts as a failure, but is not tried again early: that would only fill
+    /// the storage. Credentials that allow nothing but writing get one warning.
+    private void readBack(String name, Supplier<Optional<String>> calledOff) {
+        var stored = "the backup " + catalog.storage().location(name) + " is stored, but ";
+        try {
+            var flaw = new StorageCall(LOOK_MAX, calledOff).run(() -> catalog.flaw(name));
+            proven = flaw.isEmpty();
+            if (proven) return;
+            var why = stored + flaw.get() + ", so a restore would fail: choose a plainer path, such as backups/db.gz";
+            report.failed(why);
+            LOG.log(Level.WARNING, why);
+        } catch (IOException e) {
+            if (calledOff.get().isPresent()) return;
+            proven = true;
+            LOG.log(Level.WARNING, stored + "these settings could not read it back: " + e.getMessage());
         }
     }
 
