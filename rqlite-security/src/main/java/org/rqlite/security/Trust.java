@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
-import org.rqlite.api.disco.PeerTrust;
+import org.rqlite.api.net.TrustStore;
 
-/// Judges the other side's certificate: by [PeerTrust], then by the flags. A refusal says what was presented.
+/// Judges the other side's certificate: by [TrustStore], then by the flags. A refusal says what was presented.
 final class Trust extends X509ExtendedTrustManager {
     private final TlsConfig config;
     private final List<X509Certificate> authorities;
@@ -24,11 +24,11 @@ final class Trust extends X509ExtendedTrustManager {
         void check() throws CertificateException;
     }
 
-    /// @param authorities none for those of the JDK
+    /// @param authorities none for those of this machine
     Trust(TlsConfig config, List<X509Certificate> authorities) {
         this.config = config;
         this.authorities = authorities;
-        this.jdk = PeerTrust.of(authorities);
+        this.jdk = authorities.isEmpty() ? TrustStore.ofMachine() : TrustStore.of(authorities, "the CA file");
     }
 
     private void client(X509Certificate[] chain, Rule rule) throws CertificateException {
@@ -50,7 +50,7 @@ final class Trust extends X509ExtendedTrustManager {
         try {
             rule.check();
         } catch (CertificateException e) {
-            var trusted = config.authorities().map(Path::toString).orElse("the public authorities");
+            var trusted = config.authorities().map(Path::toString).orElse("the authorities that this machine trusts");
             throw refused(
                     leaf,
                     switch (e.getCause()) {

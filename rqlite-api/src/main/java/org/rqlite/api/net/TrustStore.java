@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.api.net;
 
+import javax.net.ssl.SSLSocket;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.io.ByteArrayInputStream;
@@ -33,6 +34,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Checks certificates by the JDK's rules against a fixed set of certificate authorities. A refusal names the issuer
 /// that is not trusted, and where the authorities came from. Any thread may use it.
+///
+/// As in Go, two things are accepted that the JDK would refuse: a host name with an underscore, and any `keyUsage` or
+/// `nsCertType` in the first certificate.
 public final class TrustStore extends X509ExtendedTrustManager {
     private static final String PROPERTY = "javax.net.ssl.trustStore";
     // those of Go's crypto/x509
@@ -44,13 +48,13 @@ public final class TrustStore extends X509ExtendedTrustManager {
             "/etc/pki/ca-trust/extracted/pem/tls-ca-bundle.pem",
             "/etc/ssl/cert.pem");
     private static final String DIRECTORIES = "/etc/ssl/certs:/etc/pki/tls/certs";
-    private static final Pattern BLOCK = Pattern.compile("-----BEGIN CERTIFICATE-----([^-]*)-----END");
+    private static final Pattern BLOCK = Pattern.compile("-----BEGIN (?:X509 |TRUSTED )?CERTIFICATE-----([^-]*)-----END");
     private static final int FILE_BYTES_MAX = 16 << 20;
 
     private final X509ExtendedTrustManager jdk;
     private final String source;
 
-    private interface Check {
+    interface Check {
         void run() throws CertificateException;
     }
 
@@ -197,32 +201,37 @@ public final class TrustStore extends X509ExtendedTrustManager {
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
-        check(chain, () -> jdk.checkServerTrusted(chain, type));
+        check(chain, () -> jdk.checkServerTrusted(LenientLeaf.in(chain), type));
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket) throws CertificateException {
-        check(chain, () -> jdk.checkServerTrusted(chain, type, socket));
+        Check check = () -> check(chain, () -> jdk.checkServerTrusted(LenientLeaf.in(chain), type, socket));
+        if (socket instanceof SSLSocket tls)
+            ServerName.check(chain[0], tls.getHandshakeSession(), tls.getSSLParameters(), tls::setSSLParameters, check);
+        else check.run();
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
-        check(chain, () -> jdk.checkServerTrusted(chain, type, engine));
+        Check check = () -> check(chain, () -> jdk.checkServerTrusted(LenientLeaf.in(chain), type, engine));
+        ServerName.check(
+                chain[0], engine.getHandshakeSession(), engine.getSSLParameters(), engine::setSSLParameters, check);
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
-        check(chain, () -> jdk.checkClientTrusted(chain, type));
+        check(chain, () -> jdk.checkClientTrusted(LenientLeaf.in(chain), type));
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket) throws CertificateException {
-        check(chain, () -> jdk.checkClientTrusted(chain, type, socket));
+        check(chain, () -> jdk.checkClientTrusted(LenientLeaf.in(chain), type, socket));
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
-        check(chain, () -> jdk.checkClientTrusted(chain, type, engine));
+        check(chain, () -> jdk.checkClientTrusted(LenientLeaf.in(chain), type, engine));
     }
 
     @Override

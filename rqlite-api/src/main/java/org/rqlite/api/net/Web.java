@@ -30,7 +30,6 @@ import org.jspecify.annotations.Nullable;
 public final class Web {
     private static final int CONNECT_MILLIS_MAX = 10_000;
     private static final int SILENCE_MILLIS_MAX = 60_000;
-    private static final Integer DNS_NAME = 2; // RFC 5280, 4.2.1.6
 
     private final Map<String, String> environment;
     private final String bundleVariable;
@@ -75,7 +74,6 @@ public final class Web {
         var user = proxy.filter(way -> way.type() == Proxy.Type.HTTP).flatMap(_ -> proxies.login(target));
         if (connection instanceof HttpsURLConnection secure) {
             secure.setSSLSocketFactory(sockets());
-            if (target.getHost().contains("_")) secure.setHostnameVerifier(Web::isNamed);
             if (user.isPresent()) secure.setAuthenticator(login); // a header would go to the service
         } else if (user.isPresent()) { // in advance, because a body that is streamed cannot be sent again
             var text = user.get().getUserName() + ":" + new String(user.get().getPassword());
@@ -91,20 +89,5 @@ public final class Web {
             known = TrustStore.ofMachine(environment, bundleVariable).sockets();
         made.set(known);
         return known;
-    }
-
-    /// The JDK has checked the chain, but compares no name that has an underscore. A wildcard stands for the whole
-    /// first label (RFC 9525, 6.3).
-    private static boolean isNamed(String host, SSLSession session) {
-        try {
-            var wildcard = host.replaceFirst("^[^.]+\\.", "*.");
-            return Stream.ofNullable(((X509Certificate) session.getPeerCertificates()[0]).getSubjectAlternativeNames())
-                    .flatMap(Collection::stream)
-                    .filter(entry -> DNS_NAME.equals(entry.getFirst()))
-                    .map(entry -> String.valueOf(entry.get(1)))
-                    .anyMatch(name -> name.equalsIgnoreCase(host) || name.equalsIgnoreCase(wildcard));
-        } catch (SSLPeerUnverifiedException | CertificateParsingException _) {
-            return false;
-        }
     }
 }

@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /// TLS towards Consul; everything was read from its files.
 ///
-/// @param authorities PEM; empty for those of the JDK
+/// @param authorities PEM; empty for those of this machine
 /// @param client empty for none
 /// @param serverName the name that Consul's certificate must hold; empty for the host's own
 /// @param verified false only if the operator said so

@@ -12,8 +12,9 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
 import org.rqlite.api.disco.DiscoveryConfigException;
-import org.rqlite.api.disco.PeerTrust;
+import org.rqlite.api.net.TrustStore;
 
 /// Certificates and keys, made ready for Vert.x before the first connection.
 ///
@@ -27,9 +28,13 @@ final class TlsOptions {
     /// @throws DiscoveryConfigException if there is no certificate or key in what was given
     static void set(HttpClientOptions options, Tls tls, Vertx vertx) {
         options.setSsl(true).setVerifyHost(tls.verified()).setTrustAll(!tls.verified());
-        var trust =
-                tls.authorities().isEmpty() ? PeerTrust.of(List.of()) : PeerTrust.of(trusted(tls.authorities(), vertx));
-        if (tls.verified()) options.setTrustOptions(TrustOptions.wrap(trust));
+        if (!tls.authorities().isEmpty()) {
+            var given = (X509TrustManager) trusted(tls.authorities(), vertx).getTrustManagers()[0];
+            options.setTrustOptions(TrustOptions.wrap(
+                    TrustStore.of(List.of(given.getAcceptedIssuers()), "the CA certificates of tls_config")));
+        } else if (tls.verified()) {
+            options.setTrustOptions(TrustOptions.wrap(TrustStore.ofMachine()));
+        }
         tls.client().ifPresent(client -> options.setKeyCertOptions(KeyCertOptions.wrap(shown(client, vertx))));
     }
 

@@ -8,26 +8,15 @@ import io.grpc.NameResolverRegistry;
 import io.grpc.netty.GrpcSslContexts;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
-import java.security.cert.X509Certificate;
-import java.util.ArrayList;
-import java.util.Base64;
-import java.util.List;
-import java.util.regex.Pattern;
+import javax.net.ssl.SSLException;
 import org.rqlite.api.disco.DiscoveryConfigException;
-import org.rqlite.api.disco.PeerTrust;
+import org.rqlite.api.net.TrustStore;
 import org.rqlite.disco.etcd.EtcdConfig.Tls;
 
 /// Makes jetcd's client, with what makes it safe for a check-and-set (see `DESIGN.md`).
 final class EtcdClient {
-    private static final Pattern CERTIFICATE = Pattern.compile("-----BEGIN [A-Z0-9 ]*CERTIFICATE-----([^-]*)-----END");
-
     private EtcdClient() {}
 
     /// Opens no connection yet.
@@ -76,31 +65,16 @@ final class EtcdClient {
         try {
             var context = GrpcSslContexts.forClient();
             if (!tls.verified()) context.trustManager(InsecureTrustManagerFactory.INSTANCE);
-            else context.trustManager(PeerTrust.of(authorities(tls)));
+            else context.trustManager(tls.authorities().map(TrustStore::ofFile).orElseGet(TrustStore::ofMachine));
             tls.client()
                     .ifPresent(client -> context.keyManager(
                             client.certificate().toFile(), client.key().toFile()));
             return context.build();
-        } catch (IOException | CertificateException | IllegalArgumentException e) {
+        } catch (SSLException | IllegalArgumentException e) {
             var reason = e.getCause() == null ? e : e.getCause();
             throw new DiscoveryConfigException(
                     "the TLS files are not valid PEM certificates or PKCS #8 keys: " + e.getMessage() + ": " + reason);
         }
-    }
-
-    private static List<X509Certificate> authorities(Tls tls) throws IOException, CertificateException {
-        if (tls.authorities().isEmpty()) return List.of();
-        var file = tls.authorities().get();
-        var found = new ArrayList<X509Certificate>();
-        var factory = CertificateFactory.getInstance("X.509");
-        // the file may hold keys and any text as well
-        var blocks = CERTIFICATE.matcher(Files.readString(file, StandardCharsets.ISO_8859_1));
-        while (blocks.find()) {
-            var encoded = Base64.getMimeDecoder().decode(blocks.group(1));
-            found.add((X509Certificate) factory.generateCertificate(new ByteArrayInputStream(encoded)));
-        }
-        if (found.isEmpty()) throw new CertificateException(file + " holds no certificate");
-        return found;
     }
 
     static ByteSequence bytes(String text) {

@@ -22,7 +22,7 @@ record EtcdConfig(List<HostPort> endpoints, Optional<Tls> tls, Optional<Login> l
 
     /// TLS towards etcd.
     ///
-    /// @param authorities a PEM file; empty for those of the JDK
+    /// @param authorities a PEM file; empty for those of this machine
     /// @param client empty for none
     /// @param serverName the name that certificates must hold; empty for the endpoint's own
     /// @param verified false only if the operator said so

@@ -4,15 +4,11 @@ package org.rqlite.formation.join;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
-import java.security.GeneralSecurityException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javax.net.ssl.HttpsURLConnection;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManager;
-import org.rqlite.api.disco.PeerTrust;
+import org.rqlite.api.net.TrustStore;
 import org.rqlite.security.Credentials;
 import org.rqlite.security.Tls;
 
@@ -20,7 +16,7 @@ import org.rqlite.security.Tls;
 ///
 /// `HttpURLConnection` does it: a few short GETs, and the JDK's other client is a module more and slow to wake up.
 ///
-/// @param tls by the `-http-*` flags; empty for the default authorities and no certificate
+/// @param tls by the `-http-*` flags; empty for the authorities of this machine
 /// @param user as which this node joins
 public record ApiClient(Optional<Tls> tls, Supplier<Credentials> user) {
     /// Of a node without users and TLS.
@@ -47,20 +43,10 @@ public record ApiClient(Optional<Tls> tls, Supplier<Credentials> user) {
         connection.setInstanceFollowRedirects(false);
         connection.setUseCaches(false);
         if (connection instanceof HttpsURLConnection secure)
-            secure.setSSLSocketFactory(
-                    tls.map(Tls::context).orElseGet(ApiClient::withDefaultTrust).getSocketFactory());
+            secure.setSSLSocketFactory(tls.map(own -> own.context().getSocketFactory())
+                    .orElseGet(() -> TrustStore.ofMachine().sockets()));
         var credentials = user.get();
         if (!credentials.isAnonymous()) connection.setRequestProperty("Authorization", credentials.header());
         return connection;
-    }
-
-    private static SSLContext withDefaultTrust() {
-        try {
-            var context = SSLContext.getInstance("TLS");
-            context.init(null, new TrustManager[] {PeerTrust.of(List.of())}, null);
-            return context;
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this JDK has no TLS", e);
-        }
     }
 }

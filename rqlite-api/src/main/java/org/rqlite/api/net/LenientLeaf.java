@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.rqlite.api.disco;
+package org.rqlite.api.net;
 
 import java.math.BigInteger;
 import java.security.InvalidKeyException;
