@@ -392,11 +392,18 @@
                   <patternset includes="org/sqlite/native/${platform.os}/${platform.arch}/*"/>
                   <mapper type="flatten"/>
                 </unzip>
+                <!-- a node trusts the authorities of the machine on which it runs, not those of the builder -->
+                <delete file="${image.dir}/lib/security/cacerts"/>
+                <!-- the newest version of the C library that a program or a library of the image asks for -->
+                <exec executable="sh" dir="${image.dir}" outputproperty="deb.libc" failonerror="true">
+                  <arg value="-c"/>
+                  <arg value="find bin lib -type f ! -name modules -exec grep -aoh 'GLIBC_2\.[0-9][0-9]*' {} + | cut -c 7- | sort -t . -k 2n | tail -n 1"/>
+                </exec>
                 <copy todir="${image.dir}">
                   <fileset dir="${server.dir}" excludes="bin/**,lib/*.jar"/>
                 </copy>
                 <copy file="src/image/bin/rqlited" todir="${image.dir}/bin" overwrite="true"/>
-                <chmod file="${image.dir}/bin/rqlited" perm="755"/>
+                <chmod dir="${image.dir}" includes="bin/rqlited,examples/three-nodes" perm="755"/>
               </target>
             </configuration>
           </execution>

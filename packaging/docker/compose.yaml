@@ -6,9 +6,6 @@
 # Only this machine reaches them. compose.secure.yaml adds users and TLS.
 x-node: &node
   image: rqlited
-  build:
-    context: ..
-    dockerfile: docker/Dockerfile
   command: -bootstrap-expect 3 -join rqlite-1:4002,rqlite-2:4002,rqlite-3:4002
   restart: unless-stopped
   stop_grace_period: 1m
@@ -16,16 +13,24 @@ x-node: &node
 services:
   rqlite-1:
     <<: *node
+    # only this service builds the image, because builds of one name that run at once collide
+    build:
+      context: ..
+      dockerfile: docker/Dockerfile
     hostname: rqlite-1
     ports: ["127.0.0.1:4001:4001"]
     volumes: ["rqlite-1:/rqlite/file"]
   rqlite-2:
     <<: *node
+    depends_on: [rqlite-1]
+    pull_policy: never
     hostname: rqlite-2
     ports: ["127.0.0.1:4003:4001"]
     volumes: ["rqlite-2:/rqlite/file"]
   rqlite-3:
     <<: *node
+    depends_on: [rqlite-1]
+    pull_policy: never
     hostname: rqlite-3
     ports: ["127.0.0.1:4005:4001"]
     volumes: ["rqlite-3:/rqlite/file"]

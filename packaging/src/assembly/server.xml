@@ -40,6 +40,17 @@
     <fileSet>
       <directory>examples</directory>
       <outputDirectory>examples</outputDirectory>
+      <includes>
+        <include>*.env</include>
+      </includes>
+    </fileSet>
+    <fileSet>
+      <directory>examples</directory>
+      <outputDirectory>examples</outputDirectory>
+      <includes>
+        <include>three-nodes</include>
+      </includes>
+      <fileMode>0755</fileMode>
     </fileSet>
     <fileSet>
       <directory>kubernetes</directory>
@@ -55,6 +66,9 @@
       <includes>
         <include>LICENSE</include>
         <include>NOTICE</include>
+        <include>CHANGELOG.md</include>
+        <include>SECURITY.md</include>
+        <include>docs/**</include>
       </includes>
     </fileSet>
   </fileSets>

@@ -61,6 +61,7 @@ public final class Prerequisites {
             case "etcd" -> "the package etcd-server";
             case "ip" -> "the package iproute2";
             case "nginx" -> "the package nginx-light";
+            case "qemu-x86_64" -> "the package qemu-user";
             case "systemd-analyze" -> "the package systemd";
             default -> "the package " + program;
         };

@@ -27,8 +27,9 @@ class ComposeIT {
     @Test
     void threeNodesFormAClusterAndComeBack(@TempDir Path folder) throws Exception {
         try (var engine = ContainerEngine.startApart(folder)) {
-            engine.run("import", DebianArchive.of("bookworm").toString(), "debian:bookworm-slim");
+            engine.run("import", DebianArchive.of("trixie").toString(), "debian:trixie-slim");
 
+            assertThat(engine.compose(FILE, "config")).containsOnlyOnce("build:");
             engine.compose(FILE, "up", "--detach", "--build");
 
             awaitReady(engine);

@@ -103,12 +103,12 @@ final class ContainerEngine implements AutoCloseable {
     }
 
     /// Runs Compose, which must succeed.
-    void compose(Path file, String... arguments) {
+    String compose(Path file, String... arguments) {
         var program = Prerequisites.program("docker-compose").toString();
         var words = new ArrayList<>(List.of(program, "--file", file.toString()));
         words.addAll(List.of(arguments));
         var environment = Map.of("DOCKER_HOST", host(folder), "DOCKER_BUILDKIT", "0", "COMPOSE_DOCKER_CLI_BUILD", "0");
-        succeeded(Command.ended(COMMAND_MAX, environment, words), arguments);
+        return succeeded(Command.ended(COMMAND_MAX, environment, words), arguments);
     }
 
     /// Runs a program beside the engine, on its network.

@@ -27,7 +27,7 @@ public final class DebianArchive {
     ///
     /// @param release its name
     public static Path of(String release) throws IOException {
-        var archive = Path.of(System.getProperty("basedir", ""), "target", "debian-" + release + ".tar")
+        var archive = Path.of(System.getProperty("basedir", ""), "target", "debian-" + release + "-base.tar")
                 .toAbsolutePath();
         try (var lock = FileChannel.open(Path.of(archive + ".lock"), CREATE, WRITE);
                 var held = lock.lock()) { // tests run in several processes
@@ -49,7 +49,7 @@ public final class DebianArchive {
                         "--format=tar",
                         "--variant=required",
                         "--dpkgopt=force-unsafe-io", // or it syncs each file, and holds up every node that does
-                        "--include=systemd-sysv",
+                        "--include=systemd-sysv,ca-certificates",
                         release,
                         part.toString()));
         assertThat(ended.status()).as(ended.said()).isZero();

@@ -29,7 +29,7 @@ class DebianGuideIT {
     void threeNodesSurviveAReboot() throws Exception {
         var install = Guide.blocks("../README.md").getFirst().text();
         assertThat(install).contains("dpkg -i packaging/target/rqlited_*.deb");
-        try (var debian = DebianMachine.install(home, "bookworm")) {
+        try (var debian = DebianMachine.install(home, "trixie")) {
             debian.boot();
             Files.copy(
                     built(),
@@ -53,6 +53,8 @@ class DebianGuideIT {
             assertThat(debian.run(". /usr/share/bash-completion/completions/rqlited;"
                             + " COMP_WORDS=(rqlited -boot); COMP_CWORD=1; _rqlited; echo ${COMPREPLY[@]}"))
                     .isEqualTo("-bootstrap-expect -bootstrap-expect-timeout\n");
+
+            upgrade(debian);
 
             var service = Guide.blocks("operating/container.md").getFirst().text();
             debian.run("systemctl disable --now rqlited@1 rqlited@2 rqlited@3; echo 127.0.0.1 host1 >>/etc/hosts");
@@ -81,6 +83,27 @@ class DebianGuideIT {
                     .isEqualTo("/var/lib/rqlited\n/var/lib/rqlited-1\n/var/lib/rqlited-2\n/var/lib/rqlited-3\n");
             assertThat(curl(debian, "localhost:4001/readyz")).isEmpty();
         }
+    }
+
+    private static void upgrade(DebianMachine debian) {
+        var again = "dpkg -i ~/packaging/target/rqlited_1.deb";
+        var processes = "systemctl show --property=MainPID --value rqlited@1 rqlited@2 rqlited@3";
+        var before = debian.run(processes);
+        assertThat(debian.run("dpkg-query -W -f '${Depends}' rqlited")).containsPattern("libc6 \\(>= 2\\.\\d+\\)");
+
+        debian.run("printf '#!/bin/sh\\nexit 101\\n' >/usr/sbin/policy-rc.d; chmod +x /usr/sbin/policy-rc.d; " + again);
+        assertThat(debian.run(processes)).isEqualTo(before);
+
+        debian.run("rm /usr/sbin/policy-rc.d; journalctl --sync; journalctl -n 1 --cursor-file=/run/seen; " + again);
+        var events =
+                "journalctl --cursor=$(cat /run/seen) | grep -o 'Stopping rqlited@.\\|node HTTP API available' || true";
+        var back = "node HTTP API available";
+        Eventually.await(
+                READY_MAX,
+                () -> debian.run(events),
+                () -> debian.run(events).lines().count() >= 6);
+        assertThat(debian.run(events).lines())
+                .containsExactly("Stopping rqlited@1", back, "Stopping rqlited@2", back, "Stopping rqlited@3", back);
     }
 
     private static Path built() throws IOException {
