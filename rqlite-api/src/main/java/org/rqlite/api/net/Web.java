@@ -33,8 +33,9 @@ public final class Web {
     private final Authenticator login = new Authenticator() {
         @Override
         protected @Nullable PasswordAuthentication getPasswordAuthentication() {
-            if (getRequestorType() != RequestorType.PROXY) return null;
-            return proxies.login(getRequestingURL()).orElse(null);
+            return proxies.login(getRequestingURL())
+                    .filter(_ -> getRequestorType() == RequestorType.PROXY)
+                    .orElse(null);
         }
     };
 
