@@ -40,6 +40,7 @@ final class MissingVoters {
     /// Takes down who speaks, if it has the id of a member.
     void note(Greeting from) {
         var speaker = from.member();
+        if (speaker.id().equals(self.id())) return; // a twin by mistake: this node still has its disk
         if (raft.leaderId().isPresent()
                 || record.get().flatMap(known -> known.member(speaker.id())).isEmpty()) return;
         if (isMember(speaker.id(), speaker.incarnation())) {
