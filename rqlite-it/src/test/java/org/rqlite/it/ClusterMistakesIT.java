@@ -157,10 +157,13 @@ class ClusterMistakesIT {
     }
 
     @Test
-    void differingForeignKeys() {
+    void differingForeignKeysAtAFounding() {
+        var list = three.get(0).raft() + "," + three.get(1).raft();
+        three.get(0).launchWith("-bootstrap-expect", "2", "-join", list);
+
         three.get(1)
-                .launchWith("-fk", "-join", founder.raft())
-                .awaitLog("the cluster has -fk=false, node 2 is started with -fk=true: ");
+                .launchWith("-fk", "-bootstrap-expect", "2", "-join", list)
+                .awaitLog("the cluster has -fk=false, node 2 is started with -fk=true: start it with -fk=false");
     }
 
     @Test

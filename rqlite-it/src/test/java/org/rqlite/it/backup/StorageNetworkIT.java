@@ -111,7 +111,7 @@ class StorageNetworkIT {
                             Map.of("SSL_CERT_FILE", trusted()),
                             "-config",
                             s3("https://other_store.test:" + tls.port())))
-                    .contains("should be <other_store.test>");
+                    .contains("No subject alternative DNS name matching other_store.test");
         }
     }
 
