@@ -38,6 +38,11 @@
     </dependency>
     <dependency>
       <groupId>org.rqlite</groupId>
+      <artifactId>rqlite-jdbc</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.rqlite</groupId>
       <artifactId>rqlite-disco-testkit</artifactId>
       <scope>test</scope>
     </dependency>
@@ -80,6 +85,16 @@
     <dependency>
       <groupId>org.yaml</groupId>
       <artifactId>snakeyaml</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.zaxxer</groupId>
+      <artifactId>HikariCP</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>net.hydromatic</groupId>
+      <artifactId>sql-logic-test</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

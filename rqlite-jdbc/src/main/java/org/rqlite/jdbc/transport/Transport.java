@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.rqlite.jdbc.transport;
+
+import java.sql.SQLException;
+import java.time.Duration;
+
+/// How one JDBC connection reaches a database. One thread at a time, except for [#close] and [Exchange#cancel].
+public interface Transport extends AutoCloseable {
+    /// Prepares a call; nothing is sent yet. Rows of earlier calls stay readable.
+    Exchange exchange(Call call);
+
+    /// Whether a node answers within this time, which must be positive.
+    boolean ping(Duration timeout);
+
+    /// Limits how long a call waits for the network; zero means no limit of the application's.
+    void networkTimeout(Duration timeout);
+
+    /// The version of the node that answered last.
+    String serverVersion() throws SQLException;
+
+    /// Ends all exchanges. Any thread; may be called twice.
+    @Override
+    void close();
+}
