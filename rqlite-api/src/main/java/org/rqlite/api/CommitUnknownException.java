@@ -5,12 +5,28 @@ package org.rqlite.api;
 /// It may be committed now, later, or never; only the client can tell whether a retry does harm.
 public final class CommitUnknownException extends DatabaseException {
     private static final long serialVersionUID = 1L;
+    private static final String CARRIED_OUT = "the write was carried out, but ";
 
     /// Says what happened while the write was under way.
     ///
     /// @param message lower case, no full stop
     public CommitUnknownException(String message) {
         super(message);
+    }
+
+    /// A write that was committed, but whose results cannot be told. Sending it again would tell no more.
+    ///
+    /// @param why lower case, no full stop
+    /// @return for the caller to throw
+    public static CommitUnknownException carriedOut(String why) {
+        return new CommitUnknownException(CARRIED_OUT + why);
+    }
+
+    /// Whether only the results are unknown.
+    ///
+    /// @return true for [#carriedOut]
+    public boolean isCarriedOut() {
+        return String.valueOf(getMessage()).startsWith(CARRIED_OUT);
     }
 
     @Override

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.api;
 
+import java.util.OptionalLong;
 /// The database as a client of one node sees it: the one way from the HTTP API into the store.
 ///
 /// Any thread may call; calls run concurrently.
+
 public interface Database {
     /// Runs a request and hands its results over in order.
     ///
@@ -17,4 +19,11 @@ public interface Database {
     ///     for nothing
     /// @throws SinkClosedException if `results` threw it
     Served run(Request request, ResultSink results);
+
+    /// The index for a new [IdempotencyKey]: that of the last entry that this node has applied. Does not block.
+    ///
+    /// @return counted from 1; empty while the cluster takes no keys
+    default OptionalLong keyIndex() {
+        return OptionalLong.empty();
+    }
 }

@@ -24,6 +24,13 @@ public abstract sealed class DatabaseException extends RuntimeException
         super(message);
     }
 
+    /// Whether the request was cancelled or ran out of time before it entered the log.
+    ///
+    /// @return true if its message begins with `stopped:`
+    public boolean isStopped() {
+        return String.valueOf(getMessage()).startsWith("stopped:");
+    }
+
     /// Whether the same request may succeed later or elsewhere, without doing anything twice.
     ///
     /// @return true if a retry is safe and sensible

@@ -41,6 +41,11 @@ public interface ResultSink {
     /// @param row valid during this call only
     void row(Row row);
 
+    /// What a text of an [Exact] request has changed; told before [#rowsEnd] if the text may write.
+    ///
+    /// @param changes its own
+    default void changed(Changes changes) {}
+
     /// The end of a statement that answers rows.
     ///
     /// @param elapsedNanos time inside SQLite

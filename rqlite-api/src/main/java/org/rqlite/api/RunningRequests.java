@@ -58,4 +58,14 @@ public interface RunningRequests {
     /// @return false if there is no such request
     /// @throws DatabaseException if another node cannot be asked or refuses
     boolean cancel(String id, Duration timeout);
+
+    /// The same for a request that this node has received under a key.
+    ///
+    /// @param key whose user, name and number are compared
+    /// @param timeout longest wait for each node that is asked; positive
+    /// @return false if there is no such request
+    /// @throws DatabaseException if another node cannot be asked or refuses
+    default boolean cancel(IdempotencyKey key, Duration timeout) {
+        return false;
+    }
 }

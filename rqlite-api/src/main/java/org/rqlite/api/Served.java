@@ -8,7 +8,18 @@ import java.util.Optional;
 /// @param raftIndex index of the log entry that carried it, counted from 1; 0 if it did not go through the log
 /// @param servedBy advertised node-to-node address of the node that served it in place of the one asked; empty
 ///     if that one did itself
-public record Served(long raftIndex, Optional<String> servedBy) {
+/// @param answer whether the request ran now or had run before
+public record Served(long raftIndex, Optional<String> servedBy, Answer answer) {
+    /// Where the results come from.
+    public enum Answer {
+        /// The request has run now.
+        FIRST,
+        /// It had run before under its [IdempotencyKey], and these are the results of that run.
+        REPEATED,
+        /// It had run before, and only the number of results and the counters or the error code of the last are known.
+        PARTIAL
+    }
+
     /// Served from this node's database, without the log.
     public static final Served LOCALLY = new Served(0);
 
@@ -20,11 +31,19 @@ public record Served(long raftIndex, Optional<String> servedBy) {
         this(raftIndex, Optional.empty());
     }
 
+    /// Served for the first time.
+    ///
+    /// @param raftIndex index of the log entry that carried it, counted from 1; 0 if there is none
+    /// @param servedBy address of the node that served it; empty if the one that was asked did
+    public Served(long raftIndex, Optional<String> servedBy) {
+        this(raftIndex, servedBy, Answer.FIRST);
+    }
+
     /// The same, as told by a node that had another one serve it.
     ///
     /// @param raftAddress the other node's advertised node-to-node address
     /// @return names the other node
     public Served by(String raftAddress) {
-        return new Served(raftIndex, Optional.of(raftAddress));
+        return new Served(raftIndex, Optional.of(raftAddress), answer);
     }
 }

@@ -2,6 +2,7 @@
 package org.rqlite.api;
 
 import java.util.List;
+import java.util.Optional;
 
 /// The outcome of one statement of a logged request. A SQL error is a value: every node that applies the entry reaches
 /// it alike.
@@ -18,11 +19,22 @@ public sealed interface StatementResult {
     /// @param columns in order
     /// @param rows in result order, each as long as `columns`
     /// @param elapsedNanos time inside SQLite on this node; not replicated
-    record Selected(List<Column> columns, List<List<Value>> rows, long elapsedNanos) implements StatementResult {
+    /// @param changes present if the request is [Exact] and the text may write
+    record Selected(List<Column> columns, List<List<Value>> rows, long elapsedNanos, Optional<Changes> changes)
+            implements StatementResult {
         /// Copies both lists; the inner ones must be immutable already.
         public Selected {
             columns = List.copyOf(columns);
             rows = List.copyOf(rows);
+        }
+
+        /// Rows alone.
+        ///
+        /// @param columns in order
+        /// @param rows in result order
+        /// @param elapsedNanos time inside SQLite on this node
+        public Selected(List<Column> columns, List<List<Value>> rows, long elapsedNanos) {
+            this(columns, rows, elapsedNanos, Optional.empty());
         }
     }
 

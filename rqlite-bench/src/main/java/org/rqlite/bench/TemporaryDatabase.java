@@ -55,7 +55,7 @@ final class TemporaryDatabase implements AutoCloseable {
             var executed = switch (result) {
                 case RequestResult.Answered(var results) ->
                     results.stream().allMatch(StatementResult.Executed.class::isInstance);
-                case RequestResult.Failed _ -> false;
+                default -> false;
             };
             if (!executed) throw new IllegalStateException("not executed: " + request + " result=" + result);
         }

@@ -23,7 +23,6 @@ import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import org.rqlite.api.Database;
 import org.rqlite.api.DiagnosticSource;
 import org.rqlite.api.Halt;
 import org.rqlite.api.Services;
@@ -108,8 +107,7 @@ public final class HttpServer implements AutoCloseable {
                 connectionsMax);
         var headers = new CommonHeaders(parts.version(), config.allowOrigin(), security.authorizer());
         withoutDiscovery();
-        Database database =
-                (request, results) -> parts.services().get().database().run(request, results);
+        var database = new CurrentDatabase(parts.services());
         var queue = WriteQueue.start(bounds(config), database, unixNanos(parts.start()), parts.metrics());
         var node = new Node(
                 database,

@@ -8,9 +8,7 @@ import java.util.Optional;
 import org.rqlite.engine.log.ConnectionState;
 import org.rqlite.engine.log.Entry;
 import org.rqlite.engine.log.LoggedRequest;
-import org.rqlite.engine.log.ReplicatedRecord;
 import org.rqlite.engine.log.RequestResult;
-import org.rqlite.engine.log.TermIndex;
 import org.rqlite.store.apply.Applied;
 import org.rqlite.store.apply.AppliedDatabase;
 
@@ -41,8 +39,8 @@ final class StubbornDatabase implements AppliedDatabase {
     }
 
     @Override
-    public boolean snapshot(TermIndex at, ReplicatedRecord record) throws IOException {
-        return !stubborn && real.snapshot(at, record);
+    public boolean snapshot(Applied state) throws IOException {
+        return !stubborn && real.snapshot(state);
     }
 
     @Override
@@ -51,8 +49,8 @@ final class StubbornDatabase implements AppliedDatabase {
     }
 
     @Override
-    public Optional<String> load(Path file, Entry.Load load, TermIndex at, ReplicatedRecord record) throws IOException {
-        return real.load(file, load, at, record);
+    public Optional<String> load(Path file, Entry.Load load, Applied state) throws IOException {
+        return real.load(file, load, state);
     }
 
     @Override

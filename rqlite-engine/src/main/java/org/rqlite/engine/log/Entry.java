@@ -2,6 +2,7 @@
 package org.rqlite.engine.log;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.rqlite.api.Bytes;
 
@@ -48,7 +49,13 @@ public sealed interface Entry {
     /// @param upload names the pieces, which counted this entry as their last
     /// @param bytes length of the file
     /// @param sum over its pages, as the markers of the data folder have it
-    record Load(UUID upload, long bytes, long sum) implements Entry {}
+    /// @param key under which it is loaded once (R1); from feature level 4
+    record Load(UUID upload, long bytes, long sum, Optional<LoggedKey> key) implements Entry {
+        /// A load without a key.
+        public Load(UUID upload, long bytes, long sum) {
+            this(upload, bytes, sum, Optional.empty());
+        }
+    }
 
     /// Each node that can hashes a piece of its database as it is at this entry, so that the leader can compare. It
     /// changes nothing.

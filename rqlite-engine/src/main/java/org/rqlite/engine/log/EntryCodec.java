@@ -30,6 +30,7 @@ public final class EntryCodec {
     /// | 4 | no write reads a table that differs from node to node, however it is hidden |
     /// | 4 | an entry that switches foreign keys; a column named `dbstat` |
     /// | 4 | the entry that notes a failed automatic restore in the record |
+    /// | 4 | requests in the exact form; requests and loads with keys |
     public static final int VERSION = 4;
 
     private static final int FIRST = 1; // of all kinds of entries that there are
@@ -45,6 +46,7 @@ public final class EntryCodec {
     private static final int CHECK = 9;
     private static final int FOREIGN_KEYS_SET = 10;
     private static final int RESTORE_ENDED = 11;
+    private static final int KEYED_LOAD = 12;
 
     private EntryCodec() {}
 
@@ -63,10 +65,11 @@ public final class EntryCodec {
                 yield out.toArray();
             }
             case Entry.Load load -> {
-                var out = start(LOAD, 48);
+                var out = start(load.key().isPresent() ? KEYED_LOAD : LOAD, 96);
                 out.putUuid(load.upload());
                 out.putVar(load.bytes());
                 out.putLong(load.sum());
+                load.key().ifPresent(key -> key.put(out));
                 yield out.toArray();
             }
             case Entry.Check(var from) -> {
@@ -168,6 +171,7 @@ public final class EntryCodec {
             case RESTORE_ENDED -> new Entry.RestoreEnded(in.getFlag());
             case CHECK -> new Entry.Check(getPosition(in));
             case LOAD -> new Entry.Load(in.getUuid(), in.getVar(), in.getLong());
+            case KEYED_LOAD -> new Entry.Load(in.getUuid(), in.getVar(), in.getLong(), Optional.of(LoggedKey.get(in)));
             default -> throw new EntryFormatException("no kind of entry in version " + version + ": " + kind);
         };
         in.end();

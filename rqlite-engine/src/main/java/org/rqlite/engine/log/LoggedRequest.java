@@ -3,6 +3,7 @@ package org.rqlite.engine.log;
 
 import java.util.List;
 import java.util.Optional;
+import org.rqlite.api.Exact;
 import org.rqlite.api.Request;
 import org.rqlite.api.Statement;
 
@@ -14,7 +15,8 @@ import org.rqlite.api.Statement;
 /// @param timeMillis the time that SQL sees, milliseconds since 1970; never falls from entry to entry (S9)
 /// @param seed start of the random numbers that SQL sees
 /// @param stepBudget most steps of SQLite's virtual machine for the whole request (S6); positive
-/// @param idempotencyKey reserved for requests that may be sent twice; at most 128 characters
+/// @param key under which it runs once (R1); from feature level 4
+/// @param exact present if it has the exact form; from feature level 4
 public record LoggedRequest(
         Request.Kind kind,
         List<Statement> statements,
@@ -22,13 +24,28 @@ public record LoggedRequest(
         long timeMillis,
         long seed,
         long stepBudget,
-        Optional<String> idempotencyKey) {
+        Optional<LoggedKey> key,
+        Optional<Exact> exact) {
     /// Copies `statements` and checks the bounds.
     public LoggedRequest {
         statements = List.copyOf(statements);
         if (stepBudget < 1) throw new IllegalArgumentException("step budget must be positive: " + stepBudget);
-        idempotencyKey.ifPresent(key -> {
-            if (key.length() > 128) throw new IllegalArgumentException("idempotency key too long: " + key.length());
-        });
+    }
+
+    /// A request in rqlite's form.
+    public LoggedRequest(
+            Request.Kind kind,
+            List<Statement> statements,
+            boolean transaction,
+            long timeMillis,
+            long seed,
+            long stepBudget,
+            Optional<LoggedKey> key) {
+        this(kind, statements, transaction, timeMillis, seed, stepBudget, key, Optional.empty());
+    }
+
+    /// Whether the texts after one that has failed are left out.
+    public boolean stopsAtFailure() {
+        return exact.isPresent() || (transaction && kind != Request.Kind.QUERY);
     }
 }

@@ -4,15 +4,17 @@ package org.rqlite.engine.log;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Optional;
+import org.rqlite.api.Bytes;
 import org.rqlite.engine.log.ReplicatedRecord.Member;
 import org.rqlite.engine.log.ReplicatedRecord.Upload;
 
 /// The bytes of a [ReplicatedRecord], as the markers and the founding entry hold them: a version byte, then its
-/// parts.
+/// parts. In the markers, the slots of idempotency keys may go with it: version 4, the slots, then the record.
 public final class RecordCodec {
-    private static final int VERSION = 3;
+    private static final int VERSION = 4;
     private static final int WITH_LAST_INSERT_ID = 2; // version of the record, and feature level
     private static final int RESTORE_FAILED = 3; // this version says so by itself, and has no other new part
+    private static final int WITH_KEYS = 4;
     private static final int MEMBER_SIZE_MIN = 22;
 
     private RecordCodec() {}
@@ -22,9 +24,31 @@ public final class RecordCodec {
     /// @param record its texts must be well-formed UTF-16
     /// @return a fresh array
     public static byte[] encode(ReplicatedRecord record) {
-        var out = new ByteWriter(256);
+        return encode(record, Bytes.EMPTY);
+    }
+
+    /// The bytes of a record and of the slots of keys.
+    ///
+    /// @param keys empty if no key was ever used
+    public static byte[] encode(ReplicatedRecord record, Bytes keys) {
+        var out = new ByteWriter(256 + keys.size());
+        if (keys.size() > 0) {
+            out.put(WITH_KEYS);
+            out.putRun(keys.toArray());
+        }
         put(out, record);
         return out.toArray();
+    }
+
+    /// The slots of keys in bytes that [#decode] accepts; empty if there are none.
+    public static Bytes keys(byte[] bytes) {
+        return keys(bytes, new ByteReader(ByteBuffer.wrap(bytes)));
+    }
+
+    private static Bytes keys(byte[] bytes, ByteReader in) {
+        if (bytes.length == 0 || bytes[0] != WITH_KEYS) return Bytes.EMPTY;
+        var _ = in.get();
+        return Bytes.copyOf(in.getRun());
     }
 
     /// Reads a record.
@@ -35,6 +59,7 @@ public final class RecordCodec {
     /// @throws EntryFormatException if it is damaged
     public static ReplicatedRecord decode(byte[] bytes) {
         var in = new ByteReader(ByteBuffer.wrap(bytes));
+        var _ = keys(bytes, in);
         var record = get(in);
         in.end();
         return record;
@@ -65,7 +90,7 @@ public final class RecordCodec {
     static ReplicatedRecord get(ByteReader in) {
         var version = in.get();
         if (version > VERSION) throw new UnknownEntryException("record", version, VERSION);
-        if (version == 0) throw new EntryFormatException("record without version");
+        if (version == 0 || version == WITH_KEYS) throw new EntryFormatException("record without version");
         var clusterId = in.getUuid();
         var foreignKeysFlag = in.getFlag();
         var featureLevel = in.getSmall();

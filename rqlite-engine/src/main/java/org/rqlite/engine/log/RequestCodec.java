@@ -4,17 +4,20 @@ package org.rqlite.engine.log;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.rqlite.api.Exact;
 import org.rqlite.api.Request;
 
-/// The bytes of a [LoggedRequest] inside a batch: time (8), seed (8), flags (1), step budget, key, statements.
-final class RequestCodec {
+/// The bytes of a [LoggedRequest] inside a batch: time (8), seed (8), flags (1), step budget, key, settings of
+/// the exact form, statements.
+public final class RequestCodec {
     private static final int REQUEST_SIZE_MIN = 8 + 8 + 1 + 1 + 1;
-    private static final int KEY_SIZE_MAX = 128;
 
     // flags of a request
     private static final int KIND = 0b0011;
     private static final int TRANSACTION = 0b0100;
-    private static final int KEY = 0b1000;
+    private static final int TEXT = 0b1000; // a text that no release has written or used
+    private static final int KEY = 0b1_0000;
+    private static final int EXACT = 0b10_0000;
 
     private RequestCodec() {}
 
@@ -24,9 +27,11 @@ final class RequestCodec {
         out.putLong(request.seed());
         out.put(kindTag(request.kind())
                 | (request.transaction() ? TRANSACTION : 0)
-                | (request.idempotencyKey().isPresent() ? KEY : 0));
+                | (request.key().isPresent() ? KEY : 0)
+                | (request.exact().isPresent() ? EXACT : 0));
         out.putVar(request.stepBudget());
-        request.idempotencyKey().ifPresent(out::putText);
+        request.key().ifPresent(key -> key.put(out));
+        request.exact().ifPresent(exact -> put(out, exact));
         StatementCodec.putAll(out, request.statements());
         return new EncodedRequest(out.toArray());
     }
@@ -43,19 +48,39 @@ final class RequestCodec {
         var time = in.getLong();
         var seed = in.getLong();
         var flags = in.get();
-        if ((flags & ~(KIND | TRANSACTION | KEY)) != 0) throw new EntryFormatException("unknown flags: " + flags);
+        if ((flags & ~(KIND | TRANSACTION | TEXT | KEY | EXACT)) != 0)
+            throw new EntryFormatException("unknown flags: " + flags);
         var budget = in.getVar();
         if (budget < 1) throw new EntryFormatException("step budget out of range: " + budget);
-        var key = (flags & KEY) == 0 ? Optional.<String>empty() : Optional.of(in.getText());
-        if (key.isPresent() && key.get().length() > KEY_SIZE_MAX) {
-            throw new EntryFormatException("idempotency key too long");
+        if ((flags & TEXT) != 0) {
+            var _ = in.getText();
         }
+        var key = (flags & KEY) == 0 ? Optional.<LoggedKey>empty() : Optional.of(LoggedKey.get(in));
+        var exact = (flags & EXACT) == 0 ? Optional.<Exact>empty() : Optional.of(getExact(in));
         var statements = StatementCodec.getAll(in);
-        return new LoggedRequest(kind(flags & KIND), statements, (flags & TRANSACTION) != 0, time, seed, budget, key);
+        return new LoggedRequest(
+                kind(flags & KIND), statements, (flags & TRANSACTION) != 0, time, seed, budget, key, exact);
+    }
+
+    /// Writes the settings of the exact form.
+    public static void put(ByteWriter out, Exact exact) {
+        out.putSigned(exact.lastInsertId());
+        out.putVar(exact.rowsMax());
+        out.putFlag(exact.describes());
+    }
+
+    /// Reads them.
+    ///
+    /// @throws EntryFormatException if they are damaged
+    public static Exact getExact(ByteReader in) {
+        var lastInsertId = in.getSigned();
+        var rowsMax = in.getVar();
+        if (lastInsertId == Long.MAX_VALUE || rowsMax < 0) throw new EntryFormatException("settings out of range");
+        return new Exact(lastInsertId, rowsMax, in.getFlag());
     }
 
     // numbers of our own: the order of an enum's constants is no format
-    private static int kindTag(Request.Kind kind) {
+    static int kindTag(Request.Kind kind) {
         return switch (kind) {
             case EXECUTE -> 0;
             case QUERY -> 1;

@@ -21,4 +21,19 @@ public sealed interface RequestResult {
     ///
     /// @param message SQLite's own text
     record Failed(String message) implements RequestResult {}
+
+    /// The request did not run, because it had run before under its key.
+    ///
+    /// @param index of the entry in which it ran, counted from 1
+    /// @param first what came of it then
+    /// @param partial whether `first` was rebuilt from a short outcome, and lacks something
+    record Repeated(long index, RequestResult first, boolean partial) implements RequestResult {}
+
+    /// The request did not run, because nobody knows any more whether its key was used.
+    ///
+    /// @param index the present one, counted from 1
+    record KeyExpired(long index) implements RequestResult {}
+
+    /// The request did not run, because its key was used for another.
+    record KeyReused() implements RequestResult {}
 }

@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.rqlite.api.Parameter;
 import org.rqlite.api.Value;
+import org.rqlite.engine.sql.SqlScript;
 import org.rqlite.engine.sql.SqlStatement;
 
 /// Deals out the parameters of one text to its SQL statements, by the rules of Go's `database/sql` and
@@ -36,6 +37,15 @@ final class Arguments {
     /// Whether enough are left for a statement.
     boolean suffice(SqlStatement statement) {
         return parameters.size() - used >= statement.parameterCount();
+    }
+
+    /// What is wrong if they are not exactly as many as a text takes.
+    Optional<String> mismatch(SqlScript script) {
+        var wanted = 0;
+        for (var statement : script.statements()) wanted += statement.parameterCount();
+        if (wanted == parameters.size()) return Optional.empty();
+        return Optional.of(
+                "wrong number of arguments: the statement takes " + wanted + ", but has " + parameters.size());
     }
 
     /// How many there are in all.

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.engine.sqlite;
 
+import java.util.OptionalLong;
+import org.rqlite.api.Changes;
 import org.rqlite.engine.sql.SqlStatement;
 import org.rqlite.engine.sql.Verb;
 
@@ -20,6 +22,7 @@ final class Counters {
     private long lastInsertId;
     private long rowsAffected;
     private boolean heard; // of a row inserted since the last statement of a client
+    private boolean lastHeard; // the last statement of a client was an insert, and a row was heard of
     private long inserted; // the rowid of the last one
 
     private Counters(SqliteConnection connection, StatementCache statements) {
@@ -64,7 +67,25 @@ final class Counters {
             if (insertsOfTheirOwn) lastInsertId = read();
             else if (heard) lastInsertId = inserted;
         }
+        lastHeard = heard && (statement.verb() == Verb.INSERT || statement.verb() == Verb.REPLACE);
         heard = false;
+    }
+
+    /// Forgets rows of our own, before a statement of an exact request.
+    ///
+    /// @return the last rowid, for [#add]
+    long beginStatement() {
+        heard = false;
+        return lastInsertId;
+    }
+
+    /// Adds what the last statement, a row change that has succeeded, did by itself.
+    ///
+    /// @param before the last rowid before it
+    Changes add(Changes earlier, long before) {
+        var inserts = lastInsertId != before || (lastHeard && rowsAffected > 0);
+        return new Changes(
+                earlier.rowsAffected() + rowsAffected, inserts ? OptionalLong.of(lastInsertId) : earlier.rowid());
     }
 
     private long read() {

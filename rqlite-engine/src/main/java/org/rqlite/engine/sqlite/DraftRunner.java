@@ -3,7 +3,6 @@ package org.rqlite.engine.sqlite;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.rqlite.api.Request;
 import org.rqlite.api.StatementResult;
 import org.rqlite.engine.log.LoggedRequest;
 import org.rqlite.engine.sql.ScriptCache;
@@ -77,6 +76,7 @@ final class DraftRunner {
     void run(LoggedRequest request, DraftWatch watch) {
         results = new ArrayList<>();
         writer.functions().begin(request.timeMillis(), request.seed());
+        if (request.exact().isPresent()) texts.beginCounters(request);
         texts.begin(request);
         inTransaction = false;
         if (request.transaction()) open();
@@ -95,9 +95,7 @@ final class DraftRunner {
             if (!watch.endText(size(result))) return;
             results.add(result);
             if (isRolledBack()) restart();
-            failed = request.transaction()
-                    && request.kind() != Request.Kind.QUERY
-                    && result instanceof StatementResult.Failed;
+            failed = request.stopsAtFailure() && result instanceof StatementResult.Failed;
         }
         close(failed || !request.transaction());
     }

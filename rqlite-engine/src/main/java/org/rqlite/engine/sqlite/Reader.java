@@ -5,11 +5,13 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.rqlite.api.BackupSink;
 import org.rqlite.api.Column;
+import org.rqlite.api.Exact;
 import org.rqlite.api.OverloadedException;
 import org.rqlite.api.Request;
 import org.rqlite.api.ResultSink;
@@ -25,6 +27,7 @@ import org.rqlite.engine.sql.Verb;
 final class Reader implements AutoCloseable {
     private static final Logger LOG = System.getLogger(Reader.class.getName());
     private static final String READS_SCHEMA = "SELECT count(*) FROM sqlite_schema";
+    private static final String FEWER = "; select fewer or smaller values";
     private static final int TOO_BIG = 18; // SQLITE_TOOBIG
     private static final Set<String> MAKE_BLOBS = Set.of("zeroblob", "randomblob");
     private static final int INTERVAL = 1000; // steps between two looks at the clock
@@ -45,6 +48,7 @@ final class Reader implements AutoCloseable {
     private final BooleanSupplier foreignKeys; // the writer's setting
     private ReadLimit limit = ReadLimit.NONE; // of the request that runs; written under this object's monitor
     private boolean qualified; // of the request that runs
+    private @Nullable Exact exact; // likewise
 
     private Reader(EngineConfig config, ScriptCache scripts, BooleanSupplier foreignKeys, LargeValues largeValues) {
         connection = connect(config, foreignKeys.getAsBoolean());
@@ -55,6 +59,7 @@ final class Reader implements AutoCloseable {
         damage = config.damage();
         limitValuesToHeap();
         statements = new StatementCache(connection);
+        connection.define("last_insert_rowid", 0, false, call -> call.answer(exact == null ? 0 : exact.lastInsertId()));
         connection.onProgress(INTERVAL, () -> limit.reached());
     }
 
@@ -126,9 +131,10 @@ final class Reader implements AutoCloseable {
         if (request.transaction()) connection.run("BEGIN");
         limitBy(requestLimit);
         qualified = request.qualified();
+        exact = request.exact().orElse(null);
         try {
             for (var text : request.statements()) {
-                if (!text.sql().isEmpty()) read(text, results);
+                if (!text.sql().isEmpty() && !read(text, results) && exact != null) break;
             }
         } finally {
             limitBy(ReadLimit.NONE);
@@ -206,47 +212,63 @@ final class Reader implements AutoCloseable {
         }
     }
 
-    private void read(Statement text, ResultSink results) {
+    /// @return whether it has succeeded
+    private boolean read(Statement text, ResultSink results) {
         try {
-            run(text, results);
+            if (exact != null && exact.describes()) describe(text, results);
+            else run(text, results);
+            return true;
         } catch (SqliteException e) {
             damage.notice(e);
             var message = String.valueOf(e.getMessage());
             switch (e.primaryCode()) {
                 case ResultCodes.READ_ONLY -> results.failed(e.code(), TextRunner.WRITE_IN_QUERY);
                 case ResultCodes.INTERRUPT -> results.failed(e.code(), limit.reason());
-                case TOO_BIG -> results.failed(e.code(), message + largeValues.advice(valueSizeMax));
+                case TOO_BIG ->
+                    results.failed(
+                            e.code(), message.endsWith(FEWER) ? message : message + largeValues.advice(valueSizeMax));
                 default -> results.failed(e.code(), message);
             }
+            return false;
+        }
+    }
+
+    // a PRAGMA may take effect when it is compiled
+    private void describe(Statement text, ResultSink results) {
+        var all = scripts.script(text.sql()).statements();
+        if (all.isEmpty()
+                || (all.getLast().verb() == Verb.PRAGMA && !all.getLast().readOnly())) {
+            noRows(results);
+            return;
+        }
+        connection.run(READS_SCHEMA); // nothing else would notice that it has changed
+        try (var compiled = connection.prepare(all.getLast().text())) {
+            results.columns(columns(compiled));
+            results.rowsEnd(0);
         }
     }
 
     // all statements of the text are compiled, the last one runs
     private void run(Statement text, ResultSink results) {
         var fault = Arguments.fault(text.parameters());
-        if (fault.isPresent()) {
-            results.failed(0, fault.get());
-            return;
-        }
+        if (fault.isPresent()) throw new SqliteException(0, fault.get());
         var script = scripts.script(text.sql());
         var arguments = new Arguments(text.parameters());
-        var last = script.statements().size() - (script.blankTail() ? 0 : 1);
+        var mismatch = exact == null ? Optional.<String>empty() : arguments.mismatch(script);
+        if (mismatch.isPresent()) throw new SqliteException(ResultCodes.RANGE, mismatch.get());
+        var last = script.statements().size() - (script.blankTail() && exact == null ? 0 : 1);
         for (var i = 0; i < script.statements().size(); i++) {
             var statement = script.statements().get(i);
             if (!arguments.suffice(statement)) {
-                results.failed(0, TextRunner.missing(statement.parameterCount(), arguments.left()));
-                return;
+                throw new SqliteException(0, TextRunner.missing(statement.parameterCount(), arguments.left()));
             }
             var values = arguments.next(statement);
-            if (statement.changesConnectionState() || statement.lastsForRequest()) {
+            if (exact == null && (statement.changesConnectionState() || statement.lastsForRequest())) {
                 // of this connection it would change nothing that matters, and it must not outlive the request
                 if (i == last) noRows(results);
                 continue;
             }
-            if (!statement.readOnly()) {
-                refuse(statement, results);
-                return;
-            }
+            if (!statement.readOnly()) throw refusal(statement);
             if (statement
                     .pragma()
                     .filter(pragma -> pragma.name().equals("foreign_keys"))
@@ -270,10 +292,10 @@ final class Reader implements AutoCloseable {
     }
 
     // what is wrong with it anyway is said first; it is never run, whatever SQLite would make of it here
-    private void refuse(SqlStatement statement, ResultSink results) {
+    private SqliteException refusal(SqlStatement statement) {
         if (statement.verb().changesRows() || statement.verb() == Verb.OTHER)
             statements.give(statement.text(), compile(statement.text()));
-        results.failed(ResultCodes.READ_ONLY, TextRunner.WRITE_IN_QUERY);
+        return new SqliteException(ResultCodes.READ_ONLY, TextRunner.WRITE_IN_QUERY);
     }
 
     /// SQLite compiles by the schema that it remembers, and looks whether that is the present one only when a statement
@@ -303,10 +325,10 @@ final class Reader implements AutoCloseable {
             step(statement, values, results);
         } catch (SqliteException e) {
             if (e.primaryCode() != TOO_BIG) throw e;
-            results.failed(
+            throw new SqliteException(
                     e.code(),
-                    e.getMessage() + ": each of " + columns + " columns may take " + share
-                            + " bytes of memory; select fewer or smaller values");
+                    e.getMessage() + ": each of " + columns + " columns may take " + share + " bytes of memory"
+                            + FEWER);
         } finally {
             limitValuesToHeap();
         }
@@ -322,11 +344,12 @@ final class Reader implements AutoCloseable {
             var columns = columns(running);
             results.columns(columns);
             try (var cursor = new CursorRow(running, columns.size(), limit, largeValues)) {
+                var left = exact == null || exact.rowsMax() == 0 ? Long.MAX_VALUE : exact.rowsMax();
                 while (row) {
                     limit.check();
                     results.row(cursor);
                     cursor.release();
-                    row = running.step();
+                    row = --left > 0 && running.step();
                 }
             }
             results.rowsEnd(System.nanoTime() - begun);
@@ -336,6 +359,7 @@ final class Reader implements AutoCloseable {
     }
 
     private List<Column> columns(SqliteStatement running) {
+        if (exact != null) return WrittenRows.columnsOfTables(running);
         if (!qualified) return WrittenRows.columns(running);
         return WrittenRows.columnsOfTables(running).stream()
                 .map(Column::qualified)

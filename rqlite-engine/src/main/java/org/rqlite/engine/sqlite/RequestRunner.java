@@ -127,7 +127,9 @@ final class RequestRunner {
     private RequestResult eachAlone(LoggedRequest request) {
         var results = new ArrayList<StatementResult>();
         for (var text : request.statements()) {
-            if (!text.sql().isEmpty()) results.add(runAlone(text, request.kind(), true));
+            if (text.sql().isEmpty()) continue;
+            results.add(runAlone(text, request.kind(), true));
+            if (failed(request, results)) break;
         }
         var control = has(request, statement -> statement.verb().controlsTransaction());
         // it succeeds only if one is open
@@ -146,19 +148,11 @@ final class RequestRunner {
     }
 
     private void begin(LoggedRequest request) {
-        if (readsCounters(request)) writer.beginCounters();
+        texts.beginCounters(request);
         writer.functions().begin(request.timeMillis(), request.seed());
         writer.steps().begin(request.stepBudget());
         texts.begin(request);
         writer.clearTrouble();
-    }
-
-    private boolean readsCounters(LoggedRequest request) {
-        if (writer.schema().readsCounters()) return true;
-        for (var text : request.statements()) {
-            if (scripts.script(text.sql()).callsAnyOf(SchemaFacts.COUNTER_FUNCTIONS)) return true;
-        }
-        return false;
     }
 
     private boolean endsTransaction(Statement text) {
@@ -170,7 +164,7 @@ final class RequestRunner {
     }
 
     private static boolean stops(LoggedRequest request, StatementResult result) {
-        return request.transaction() && request.kind() != Request.Kind.QUERY && result instanceof Failed;
+        return request.stopsAtFailure() && result instanceof Failed;
     }
 
     private static boolean failed(LoggedRequest request, List<StatementResult> results) {

@@ -9,6 +9,7 @@ final class ResultCodes {
     /// SQLITE_READONLY.
     static final int ERROR = 1;
     static final int READ_ONLY = 8;
+    static final int RANGE = 25;
     /// SQLITE_NOMEM.
     static final int NO_MEMORY = 7;
     /// SQLITE_IOERR, also when a quota is used up.

@@ -6,6 +6,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.rqlite.api.Changes;
+import org.rqlite.api.Exact;
 import org.rqlite.api.Request;
 import org.rqlite.api.Statement;
 import org.rqlite.api.StatementResult;
@@ -35,6 +37,7 @@ final class TextRunner {
     private final ScriptCache scripts;
     private final Predicate<SqlStatement> replaced;
     private @Nullable LoggedRequest request; // that the texts are of
+    private @Nullable Exact exact; // of that request
     private boolean foundSound; // the files were checked during this request
 
     TextRunner(Writer writer, ScriptCache scripts) {
@@ -52,6 +55,26 @@ final class TextRunner {
     void begin(LoggedRequest of) {
         request = of;
         foundSound = false;
+        exact = of.exact().orElse(null);
+    }
+
+    /// Sets SQLite's counters where they can show. An exact request begins with the last rowid of its own client.
+    void beginCounters(LoggedRequest of) {
+        var readsCounters = readsCounters(of);
+        if (of.exact().isPresent() && (readsCounters || writer.schema().insertsOfTheirOwn())) {
+            writer.counters().begin(of.exact().get().lastInsertId());
+        } else if (readsCounters) {
+            writer.beginCounters();
+        }
+    }
+
+    /// Whether a request or the schema calls a function that tells of earlier changes.
+    private boolean readsCounters(LoggedRequest of) {
+        if (writer.schema().readsCounters()) return true;
+        for (var text : of.statements()) {
+            if (scripts.script(text.sql()).callsAnyOf(SchemaFacts.COUNTER_FUNCTIONS)) return true;
+        }
+        return false;
     }
 
     /// Forgets it: it may be large.
@@ -67,6 +90,7 @@ final class TextRunner {
         var fault = Arguments.fault(text.parameters());
         if (fault.isPresent()) return new Failed(0, fault.get());
         var script = scripts.script(text.sql());
+        if (exact != null) return exactly(script, text, kind, compiled, guarded);
         var reads = kind == Request.Kind.QUERY || (kind == Request.Kind.REQUEST && script.readOnly());
         if (reads) return script.isBlank() && kind == Request.Kind.REQUEST ? EMPTY : read(script, text, compiled);
         StatementResult result = EMPTY;
@@ -75,12 +99,42 @@ final class TextRunner {
             if (!arguments.suffice(statement)) {
                 return new Failed(0, missing(statement.parameterCount(), arguments.total()));
             }
-            result = guarded && statement.verb().changesRows()
-                    ? guarded(statement, arguments.next(statement), compiled)
-                    : write(statement, arguments.next(statement), compiled);
+            result = write(statement, arguments.next(statement), compiled, guarded);
             if (result instanceof Failed) return result;
         }
         return script.blankTail() ? EMPTY : result;
+    }
+
+    private StatementResult exactly(
+            SqlScript script, Statement text, Request.Kind kind, Compiled compiled, boolean guarded) {
+        var arguments = new Arguments(text.parameters());
+        var mismatch = arguments.mismatch(script);
+        if (mismatch.isPresent()) return new Failed(ResultCodes.RANGE, mismatch.get());
+        var last = NO_ROWS;
+        var changes = Changes.NONE;
+        var nanos = 0L;
+        for (var statement : script.statements()) {
+            if (kind == Request.Kind.QUERY && !statement.readOnly()) {
+                var fault = statement.verb() == Verb.OTHER ? compileOnly(statement, compiled) : NO_ROWS;
+                return fault instanceof Failed ? fault : new Failed(ResultCodes.READ_ONLY, WRITE_IN_QUERY);
+            }
+            var before = writer.counters().beginStatement();
+            var values = arguments.next(statement);
+            var result = statement.readOnly()
+                    ? step(statement, values, compiled, true)
+                    : write(statement, values, compiled, guarded);
+            switch (result) {
+                case Failed failed -> {
+                    return failed;
+                }
+                case Selected selected -> last = selected;
+                case Executed executed -> last = new Selected(List.of(), List.of(), executed.elapsedNanos());
+            }
+            nanos += last.elapsedNanos();
+            if (statement.verb().changesRows()) changes = writer.counters().add(changes, before);
+        }
+        return new Selected(
+                last.columns(), last.rows(), nanos, script.readOnly() ? Optional.empty() : Optional.of(changes));
     }
 
     static String missing(int wanted, int given) {
@@ -119,6 +173,12 @@ final class TextRunner {
         }
     }
 
+    private StatementResult write(
+            SqlStatement statement, @Nullable Object[] values, Compiled compiled, boolean guarded) {
+        if (guarded && statement.verb().changesRows()) return guarded(statement, values, compiled);
+        return write(statement, values, compiled);
+    }
+
     private StatementResult write(SqlStatement statement, @Nullable Object[] values, Compiled compiled) {
         if (replaced.test(statement)) return EMPTY;
         if (writer.guessesPages(statement)) return PAGES;
@@ -128,7 +188,11 @@ final class TextRunner {
         // it goes through the tables in an order that the connection's past decides, unless the schema is read anew
         if (analyzes) writer.readSchemaAnew();
         try {
-            return step(statement, values, compiled, statement.returning());
+            return step(
+                    statement,
+                    values,
+                    compiled,
+                    statement.returning() || (exact != null && statement.verb() == Verb.PRAGMA));
         } finally {
             if (statement.verb().changesSchema() || analyzes) writer.schema().invalidate();
             if (statement.verb().changesSchema() || analyzes) writer.statisticsChanged(analyzes);
@@ -212,11 +276,21 @@ final class TextRunner {
 
     private StatementResult rows(SqlStatement statement, SqliteStatement running, boolean first, long begun) {
         // the log does not say how a client would like a read's columns named
-        var columns = statement.readOnly() ? WrittenRows.columnsOfTables(running) : WrittenRows.columns(running);
+        var withTables = statement.readOnly() || exact != null;
+        var columns = withTables ? WrittenRows.columnsOfTables(running) : WrittenRows.columns(running);
         var rows = new WrittenRows();
         var fits = true;
-        for (var row = first; row; row = running.step()) fits = fits && rows.add(running, columns.size());
-        if (!fits) return new Failed(0, WrittenRows.tooLarge());
+        var left = exact == null || exact.rowsMax() == 0 ? Long.MAX_VALUE : exact.rowsMax();
+        for (var row = first; row; row = running.step()) {
+            if (left-- > 0) fits = fits && rows.add(running, columns.size());
+            if (left == 0 && statement.readOnly()) break;
+        }
+        if (!fits) {
+            var tooLarge = new Failed(0, WrittenRows.tooLarge());
+            // in the exact form a statement that fails has changed nothing
+            if (exact != null && statement.returning()) writer.refuse(tooLarge);
+            return tooLarge;
+        }
         return new Selected(columns, rows.rows(), System.nanoTime() - begun);
     }
 

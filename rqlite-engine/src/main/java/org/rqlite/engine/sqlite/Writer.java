@@ -171,6 +171,11 @@ final class Writer implements AutoCloseable {
         return refusal;
     }
 
+    /// What the last statement did must be undone.
+    void refuse(Failed why) {
+        refusal = Optional.of(why);
+    }
+
     void clearTrouble() {
         rolledBack = false;
         refusal = Optional.empty();

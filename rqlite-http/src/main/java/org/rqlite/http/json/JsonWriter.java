@@ -126,6 +126,16 @@ public final class JsonWriter {
         FloatText.write(number, out);
     }
 
+    /// Writes a floating-point number so that it cannot be taken for an integer, and infinity as a number that is too
+    /// large.
+    ///
+    /// @param number any but NaN, which SQLite does not have
+    public void real(double number) {
+        separate();
+        if (Double.isInfinite(number)) out.ascii(number > 0 ? "9e999" : "-9e999");
+        else out.ascii(Double.toString(number));
+    }
+
     /// Writes true or false.
     ///
     /// @param flag which

@@ -10,49 +10,23 @@ import java.util.function.LongConsumer;
 import org.rqlite.api.Bytes;
 import org.rqlite.api.Parameter;
 import org.rqlite.api.Statement;
-import org.rqlite.api.TextEncoding;
 import org.rqlite.api.Value;
-import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
-import tools.jackson.core.ObjectReadContext;
-import tools.jackson.core.StreamReadConstraints;
-import tools.jackson.core.TokenStreamFactory;
-import tools.jackson.core.json.JsonFactory;
 
 /// Parses the JSON array of statements that a client posts.
-///
-/// What the text grows to in memory is charged while it grows, so that a small body cannot fill the heap (I10).
 public final class StatementParser {
     /// The fault of an array without statements.
     public static final String NO_STATEMENTS = "no statements";
 
-    private static final int DEPTH_MAX = 64;
-    private static final int NUMBER_LENGTH_MAX = 10_000;
-    private static final int NAME_LENGTH_MAX = 64 * 1024;
-    private static final long STATEMENT_BYTES = 96; // the objects of one, besides its text
-    private static final long PARAMETER_BYTES = 80;
-    private static final long CONVERSIONS =
-            3; // a text in UTF-16 as a string, then in UTF-8, which may be half as long again
-    private static final JsonFactory FACTORY = JsonFactory.builder()
-            .disable(TokenStreamFactory.Feature.CHARSET_DETECTION)
-            .disable(TokenStreamFactory.Feature.INTERN_PROPERTY_NAMES)
-            .streamReadConstraints(StreamReadConstraints.builder()
-                    .maxNestingDepth(DEPTH_MAX)
-                    .maxNumberLength(NUMBER_LENGTH_MAX)
-                    .maxNameLength(NAME_LENGTH_MAX)
-                    .maxStringLength(Integer.MAX_VALUE) // the body is bounded
-                    .build())
-            .build();
-
-    private final byte[] body;
+    private final JsonBody body;
     private final JsonParser json;
     private final LongConsumer memory;
 
-    private StatementParser(byte[] body, JsonParser json, LongConsumer memory) {
+    private StatementParser(JsonBody body) {
         this.body = body;
-        this.json = json;
-        this.memory = memory;
+        json = body.json();
+        memory = body.memory();
     }
 
     /// Parses a body.
@@ -62,23 +36,17 @@ public final class StatementParser {
     /// @return at least one statement
     /// @throws RequestFault if the body is not such an array
     public static List<Statement> parse(byte[] body, LongConsumer memory) {
-        if (TextEncoding.of(body) != TextEncoding.UTF_8) memory.accept(CONVERSIONS * body.length);
-        var text = TextEncoding.toUtf8(body);
-        try (var json = FACTORY.createParser(ObjectReadContext.empty(), text)) {
-            return new StatementParser(text, json, memory).statements();
-        } catch (JacksonException e) {
-            throw invalidJson(JsonFault.of(text, e));
-        }
+        return JsonBody.read(body, memory, tokens -> new StatementParser(tokens).statements());
     }
 
     private List<Statement> statements() {
-        if (next() != JsonToken.START_ARRAY) throw invalidRequest();
+        if (body.next() != JsonToken.START_ARRAY) throw invalidRequest();
         var statements = new ArrayList<Statement>();
-        for (var token = next(); token != JsonToken.END_ARRAY; token = next()) {
-            memory.accept(STATEMENT_BYTES);
+        for (var token = body.next(); token != JsonToken.END_ARRAY; token = body.next()) {
+            memory.accept(JsonBody.STATEMENT_BYTES);
             statements.add(
                     switch (token) {
-                        case VALUE_STRING -> Statement.of(text());
+                        case VALUE_STRING -> Statement.of(body.text());
                         case START_ARRAY -> parameterised();
                         default -> throw invalidRequest();
                     });
@@ -88,14 +56,14 @@ public final class StatementParser {
     }
 
     private Statement parameterised() {
-        if (next() != JsonToken.VALUE_STRING) throw invalidRequest();
-        var sql = text();
+        if (body.next() != JsonToken.VALUE_STRING) throw invalidRequest();
+        var sql = body.text();
         var parameters = new ArrayList<Parameter>();
-        for (var token = next(); token != JsonToken.END_ARRAY; token = next()) {
+        for (var token = body.next(); token != JsonToken.END_ARRAY; token = body.next()) {
             if (token == JsonToken.START_OBJECT) {
                 named().forEach((name, value) -> parameters.add(new Parameter(name, value)));
             } else {
-                memory.accept(PARAMETER_BYTES);
+                memory.accept(JsonBody.PARAMETER_BYTES);
                 parameters.add(Parameter.positional(value(token)));
             }
         }
@@ -104,10 +72,10 @@ public final class StatementParser {
 
     private Map<String, Value> named() {
         var values = new LinkedHashMap<String, Value>();
-        while (next() != JsonToken.END_OBJECT) {
-            memory.accept(PARAMETER_BYTES + STATEMENT_BYTES);
+        while (body.next() != JsonToken.END_OBJECT) {
+            memory.accept(JsonBody.PARAMETER_BYTES + JsonBody.STATEMENT_BYTES);
             var name = WellFormed.text(json.currentName());
-            values.put(name, value(next()));
+            values.put(name, value(body.next()));
         }
         return values;
     }
@@ -119,7 +87,7 @@ public final class StatementParser {
             case VALUE_TRUE -> new Value.Int(1);
             case VALUE_FALSE -> new Value.Int(0);
             case VALUE_NULL -> Value.NULL;
-            case VALUE_STRING -> textOrBlob(text());
+            case VALUE_STRING -> textOrBlob(body.text());
             case START_ARRAY -> new Value.Blob(Bytes.copyOf(bytes()));
             default -> throw unsupported(token);
         };
@@ -145,7 +113,7 @@ public final class StatementParser {
 
     private byte[] bytes() {
         var bytes = new ByteArrayOutputStream();
-        for (var token = next(); token != JsonToken.END_ARRAY; token = next()) {
+        for (var token = body.next(); token != JsonToken.END_ARRAY; token = body.next()) {
             if (token != JsonToken.VALUE_NUMBER_INT) throw unsupported(token);
             var value = switch (json.getNumberType()) {
                 case INT -> json.getIntValue();
@@ -168,20 +136,6 @@ public final class StatementParser {
             default -> "map[string]interface {}";
         };
         return new RequestFault("unsupported type " + type);
-    }
-
-    private String text() {
-        return WellFormed.text(json.getString());
-    }
-
-    private JsonToken next() {
-        var token = json.nextToken();
-        if (token == null) throw invalidJson(JsonFault.early(body));
-        return token;
-    }
-
-    private static RequestFault invalidJson(String fault) {
-        return new RequestFault("invalid JSON body: " + fault);
     }
 
     private static RequestFault invalidRequest() {

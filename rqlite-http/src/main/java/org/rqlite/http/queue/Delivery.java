@@ -5,8 +5,10 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.rqlite.api.CommitUnknownException;
 import org.rqlite.api.Database;
 import org.rqlite.api.DatabaseException;
+import org.rqlite.api.IdempotencyKey;
 import org.rqlite.api.ReadPolicy;
 import org.rqlite.api.RefusedException;
 import org.rqlite.api.Request;
@@ -25,6 +27,7 @@ final class Delivery {
     private final boolean transaction;
     private final Counters counters;
     private final Pause pause;
+    private IdempotencyKey lastKey = IdempotencyKey.ofNode();
     private boolean troubled; // the last attempt failed, and the log has it
     private volatile long processed;
 
@@ -75,21 +78,42 @@ final class Delivery {
         if (statements.isEmpty()) return new Outcome.Applied();
         var request = new Request(
                 Request.Kind.EXECUTE, statements, transaction, ReadPolicy.DEFAULT, Duration.ZERO, ATTEMPT_MAX);
+        var given = batch.getFirst().key();
+        if (given.isPresent()) request = request.with(given.get());
+        var unknown = Optional.<Outcome>empty(); // once an attempt may have been carried out
         for (var wait = Duration.ZERO; pause.elapses(wait); wait = longer(wait)) {
+            if (given.isEmpty() && unknown.isEmpty()) request = underNewKey(request);
             try {
                 return attempt(request);
-            } catch (TransactionFailedException e) {
-                counters.failed(e);
-                return new Outcome.Dropped(message(e));
             } catch (DatabaseException e) {
                 counters.failed(e);
-                if (e.mayHaveCommitted()) return new Outcome.GivenUp(message(e)); // never sent again (H9)
-                if (!e.retryable()) throw e;
+                if (e instanceof CommitUnknownException fate) {
+                    if (fate.isCarriedOut() && !transaction) return written();
+                    unknown = unknown.or(() -> Optional.of(new Outcome.GivenUp(message(e))));
+                    if (fate.isCarriedOut() || request.key().isEmpty()) return unknown.get(); // never sent again (H9)
+                } else if (e instanceof TransactionFailedException) {
+                    return unknown.filter(_ -> e.isStopped()).orElse(new Outcome.Dropped(message(e)));
+                } else if (!e.retryable() && (given.isPresent() || unknown.isPresent() || !isExpired(e))) {
+                    return unknown.orElseThrow(() -> e);
+                }
                 if (!troubled) LOG.log(Level.WARNING, "queued writes wait: " + message(e));
                 troubled = true;
             }
         }
-        return WriteQueue.STOPPED;
+        return unknown.orElse(WriteQueue.STOPPED);
+    }
+
+    /// Gives a request that has certainly not run a key of the queue, if the cluster takes keys (R2).
+    private Request underNewKey(Request request) {
+        var index = database.keyIndex();
+        if (index.isEmpty()) return request;
+        lastKey = lastKey.next(index.getAsLong());
+        return request.with(lastKey);
+    }
+
+    /// The queue's key expires while this node is far behind the leader.
+    private static boolean isExpired(DatabaseException fault) {
+        return fault instanceof RefusedException refusal && refusal.expiredAt().isPresent();
     }
 
     private Outcome attempt(Request request) {
@@ -101,6 +125,10 @@ final class Delivery {
         // a statement that fails by itself is told to nobody, as in rqlite; in a transaction it undoes the others
         var undone = transaction ? sink.error() : Optional.<String>empty();
         if (undone.isPresent()) return new Outcome.Dropped(undone.get());
+        return written();
+    }
+
+    private Outcome written() {
         counters.written();
         return new Outcome.Applied();
     }

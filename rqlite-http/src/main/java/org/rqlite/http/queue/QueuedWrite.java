@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.rqlite.api.IdempotencyKey;
 import org.rqlite.api.Statement;
 import org.rqlite.security.Caller;
 
@@ -43,6 +44,10 @@ public final class QueuedWrite {
 
     List<Statement> statements() {
         return work.statements();
+    }
+
+    Optional<IdempotencyKey> key() {
+        return work.key();
     }
 
     long bytes() {

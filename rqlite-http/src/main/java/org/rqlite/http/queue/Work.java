@@ -3,6 +3,8 @@ package org.rqlite.http.queue;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import org.rqlite.api.IdempotencyKey;
 import org.rqlite.api.Parameter;
 import org.rqlite.api.Statement;
 import org.rqlite.api.Value;
@@ -14,7 +16,8 @@ import org.rqlite.security.Caller;
 /// @param bytes of memory that they take, by estimate
 /// @param alone whether they may not share a batch: a transaction left open would undo what follows (H11)
 /// @param caller in whose name they go to the leader; a batch has one
-public record Work(List<Statement> statements, long bytes, boolean alone, Caller caller) {
+/// @param key that the client gave them
+public record Work(List<Statement> statements, long bytes, boolean alone, Caller caller, Optional<IdempotencyKey> key) {
     private static final long STATEMENT_BYTES = 96; // the objects of one, besides its text
     private static final long PARAMETER_BYTES = 80;
 
@@ -40,7 +43,15 @@ public record Work(List<Statement> statements, long bytes, boolean alone, Caller
             for (var parameter : statement.parameters()) bytes += bytes(parameter);
             alone |= opens(sql);
         }
-        return new Work(statements, bytes, alone, caller);
+        return new Work(statements, bytes, alone, caller, Optional.empty());
+    }
+
+    /// The same work under its client's key, for which it is a request of its own.
+    ///
+    /// @param given the key
+    /// @return a changed copy
+    public Work with(IdempotencyKey given) {
+        return new Work(statements, bytes, true, caller, Optional.of(given));
     }
 
     private static long bytes(Parameter parameter) {

@@ -6,17 +6,16 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.rqlite.api.Column;
-import org.rqlite.api.ResultSink;
 import org.rqlite.api.Row;
 import org.rqlite.api.Served;
 import org.rqlite.api.SinkClosedException;
 import org.rqlite.http.json.JsonWriter;
 
-/// Writes the answer to one request as its results come in.
+/// Writes an answer in rqlite's form.
 ///
 /// Results can be taken back only while they are held. Once some have left, [SinkClosedException] says that the answer
 /// cannot be completed: the connection must be cut, so that the client takes no half answer for a whole one (H4).
-public final class ResultWriter implements ResultSink {
+public final class ResultWriter implements AnswerWriter {
     private static final double NANOS_PER_SECOND = 1e9;
 
     private final JsonWriter json;
@@ -118,14 +117,12 @@ public final class ResultWriter implements ResultSink {
         json.endObject();
     }
 
-    /// Completes an answer that was served.
-    ///
-    /// @param served what the database said besides
-    /// @param elapsedNanos time of the whole request
+    @Override
     public void end(Served served, long elapsedNanos) {
         json.endArray();
         time(elapsedNanos);
         if (form.raftIndex() && served.raftIndex() != 0) member("raft_index", served.raftIndex());
+        AnswerWriter.repetition(json, served);
         json.endObject();
     }
 
@@ -144,9 +141,7 @@ public final class ResultWriter implements ResultSink {
         json.endObject();
     }
 
-    /// Why the answer as a whole cannot be said in JSON.
-    ///
-    /// @return empty if it can
+    @Override
     public Optional<String> fault() {
         return fault.isEmpty() ? Optional.empty() : Optional.of(fault);
     }

@@ -26,6 +26,7 @@ final class Access {
             Endpoint.EXECUTE,
             Endpoint.QUERY,
             Endpoint.REQUEST,
+            Endpoint.STATEMENTS,
             Endpoint.SQL,
             Endpoint.RUNNING,
             Endpoint.STATUS,
@@ -60,6 +61,11 @@ final class Access {
         return false;
     }
 
+    /// Whether the client of a request that was admitted may write as well.
+    boolean mayWrite(Exchange exchange) {
+        return allows(exchange, Endpoint.REQUEST, exchange.credentials());
+    }
+
     private boolean allows(Exchange exchange, Endpoint endpoint, Credentials credentials) {
         try {
             return !authorizer.isEnabled()
@@ -77,7 +83,7 @@ final class Access {
     private static boolean suffice(Set<Permission> granted, Endpoint endpoint, Exchange exchange) {
         return switch (endpoint) {
             case EXECUTE -> granted.contains(Permission.EXECUTE);
-            case QUERY, SQL -> granted.contains(Permission.QUERY);
+            case QUERY, STATEMENTS, SQL -> granted.contains(Permission.QUERY);
             case REQUEST -> granted.contains(Permission.EXECUTE) && granted.contains(Permission.QUERY);
             case BACKUP -> granted.contains(Permission.BACKUP);
             case LOAD, BOOT -> granted.contains(Permission.LOAD);

@@ -6,9 +6,11 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.rqlite.api.CommitUnknownException;
 import org.rqlite.api.Database;
 import org.rqlite.api.DatabaseException;
+import org.rqlite.api.Exact;
 import org.rqlite.api.InvalidDatabaseException;
 import org.rqlite.api.LeaderNotFoundException;
 import org.rqlite.api.NotLeaderException;
@@ -26,12 +28,16 @@ import org.rqlite.api.TextEncoding;
 import org.rqlite.api.TransactionFailedException;
 import org.rqlite.http.guard.ClientWatch;
 import org.rqlite.http.json.JsonWriter;
+import org.rqlite.http.params.ExactBody;
 import org.rqlite.http.params.RequestFault;
 import org.rqlite.http.params.StatementParser;
+import org.rqlite.http.result.AnswerWriter;
+import org.rqlite.http.result.ErrorCode;
+import org.rqlite.http.result.ExactWriter;
 import org.rqlite.http.result.ResultForm;
 import org.rqlite.http.result.ResultWriter;
 
-/// `/db/execute`, `/db/query` and `/db/request`.
+/// `/db/execute`, `/db/query`, `/db/request` and `/db/statements`.
 final class DataEndpoint {
     private static final String TEXT = "text/plain";
     private static final String QUALIFIED = "qualify_columns";
@@ -63,6 +69,34 @@ final class DataEndpoint {
         run(exchange, Request.Kind.REQUEST, posted(exchange, false));
     }
 
+    /// @param mayWrite whether the client has the permission
+    void statements(Exchange exchange, boolean mayWrite) {
+        var body = ExactBody.parse(exchange.body(), exchange.memory()::use);
+        var kind = mayWrite && !body.readOnly() ? Request.Kind.REQUEST : Request.Kind.QUERY;
+        var request = request(exchange, kind, body.statements(), Optional.of(body.exact()));
+        if (!isEmpty(request) && redirects.answers(exchange, request)) return;
+        answer(exchange, CommonHeaders.JSON, json -> {
+            var results = exactWriter(exchange, json);
+            var fault = write(exchange, request, results);
+            if (fault.isPresent() && results.end(fault.get()))
+                exchange.status(ErrorCode.of(fault.get()).status());
+        });
+    }
+
+    private ExactWriter exactWriter(Exchange exchange, JsonWriter json) {
+        return new ExactWriter(
+                json,
+                exchange.parameters().has("timings"),
+                address -> exchange.header(servedBy.other(address)),
+                () -> new ExactWriter.Whereabouts(database.keyIndex().orElse(0), redirects.leaderUrl()));
+    }
+
+    /// Answers that the key of a request cannot be used, in the same way on all routes.
+    void refuseKey(Exchange exchange, DatabaseException fault) {
+        exchange.status(ErrorCode.of(fault).status());
+        exchange.json(json -> exactWriter(exchange, json).end(fault));
+    }
+
     /// Runs an SQL text that is to be loaded, as one statement of a client that executes it.
     void load(Exchange exchange, String text) {
         var parameters = exchange.parameters();
@@ -75,7 +109,9 @@ final class DataEndpoint {
                 parameters.timeout(),
                 false,
                 parameters.hasTimeout(),
-                exchange.origin());
+                exchange.origin(),
+                Optional.empty(),
+                exchange.key());
         var form = new ResultForm(Request.Kind.EXECUTE, false, parameters.has("timings"), false, false);
         answer(exchange, CommonHeaders.TEXT, request, form);
     }
@@ -88,19 +124,26 @@ final class DataEndpoint {
         return StatementParser.parse(body, exchange.memory()::use);
     }
 
-    private void run(Exchange exchange, Request.Kind kind, List<Statement> statements) {
+    private Request request(Exchange exchange, Request.Kind kind, List<Statement> statements, Optional<Exact> exact) {
         counters.received(kind, statements.size());
         var parameters = exchange.parameters();
-        var request = new Request(
+        return new Request(
                 kind,
                 statements,
                 parameters.has("transaction"),
                 parameters.readPolicy(kind),
                 parameters.dbTimeout(),
                 parameters.timeout(),
-                kind != Request.Kind.EXECUTE && parameters.has(QUALIFIED),
+                kind != Request.Kind.EXECUTE && exact.isEmpty() && parameters.has(QUALIFIED),
                 parameters.hasTimeout(),
-                exchange.origin());
+                exchange.origin(),
+                exact,
+                kind == Request.Kind.QUERY && exact.isEmpty() ? Optional.empty() : exchange.key());
+    }
+
+    private void run(Exchange exchange, Request.Kind kind, List<Statement> statements) {
+        var request = request(exchange, kind, statements, Optional.empty());
+        var parameters = exchange.parameters();
         var form = new ResultForm(
                 kind,
                 parameters.has("associative"),
@@ -112,13 +155,34 @@ final class DataEndpoint {
     }
 
     private void answer(Exchange exchange, Header type, Request request, ResultForm form) {
+        answer(exchange, type, json -> {
+            var start = System.nanoTime();
+            var empty = json.mark();
+            var results = new ResultWriter(json, form, address -> exchange.header(servedBy.other(address)));
+            write(exchange, request, results).ifPresent(fault -> {
+                if (ErrorCode.of(fault).isOfKey() && json.reset(empty)) {
+                    exchange.status(ErrorCode.of(fault).status());
+                    exchange.header(CommonHeaders.JSON);
+                    exactWriter(exchange, json).end(fault);
+                    return;
+                }
+                var refusal = refusal(fault);
+                if (refusal.isPresent()) throw refusal.get();
+                results.end(message(fault), System.nanoTime() - start);
+            });
+        });
+    }
+
+    private void answer(Exchange exchange, Header type, Consumer<JsonWriter> document) {
         exchange.settleBody();
         exchange.header(type);
         exchange.header(servedBy.self()); // before anything is sent; taken back if the whole fails
         var stream = exchange.stream();
         var answered = false;
         try {
-            write(exchange, stream, request, form);
+            var bytes = exchange.writer(stream);
+            document.accept(new JsonWriter(bytes, exchange.parameters().has("pretty")));
+            exchange.complete(stream, bytes);
             answered = true;
         } catch (RequestFault e) {
             if (!stream.isStarted()) throw e;
@@ -130,15 +194,12 @@ final class DataEndpoint {
         }
     }
 
-    private void write(Exchange exchange, AnswerStream stream, Request request, ResultForm form) {
+    /// @return why the request was not served, which the answer does not tell yet
+    private Optional<DatabaseException> write(Exchange exchange, Request request, AnswerWriter results) {
         var start = System.nanoTime();
-        var bytes = exchange.writer(stream);
-        var results = new ResultWriter(
-                new JsonWriter(bytes, exchange.parameters().has("pretty")),
-                form,
-                address -> exchange.header(servedBy.other(address)));
         try {
             results.end(serve(exchange, request, results), System.nanoTime() - start);
+            return Optional.empty();
         } catch (DatabaseException e) {
             exchange.withoutHeader(servedBy.self());
             if (e instanceof LeaderNotFoundException) counters.leaderNotFound();
@@ -149,9 +210,7 @@ final class DataEndpoint {
                         case QUERY -> "query";
                         case REQUEST -> "Request";
                     });
-            var refusal = refusal(e);
-            if (refusal.isPresent()) throw refusal.get();
-            results.end(message(e), System.nanoTime() - start);
+            return Optional.of(e);
         } catch (RequestFault e) {
             exchange.withoutHeader(servedBy.self());
             throw e;
@@ -159,10 +218,9 @@ final class DataEndpoint {
             exchange.withoutHeader(servedBy.self());
             throw results.fault().<RuntimeException>map(RequestFault::ofServer).orElse(e);
         }
-        exchange.complete(stream, bytes);
     }
 
-    private Served serve(Exchange exchange, Request request, ResultWriter results) {
+    private Served serve(Exchange exchange, Request request, AnswerWriter results) {
         if (isEmpty(request)) return Served.LOCALLY;
         var work = request.kind() == Request.Kind.QUERY ? ClientWatch.Work.READ : ClientWatch.Work.WRITE;
         return exchange.watched(work, () -> database.run(request, results));

@@ -8,6 +8,7 @@ enum Endpoint {
     EXECUTE("/db/execute", false, "http.executions"),
     QUERY("/db/query", false, "http.queries"),
     REQUEST("/db/request", false, "http.requests"),
+    STATEMENTS("/db/statements", true, ""),
     BACKUP("/db/backup", false, "http.backups"),
     LOAD("/db/load", false, "http.loads"),
     BOOT("/boot", true, "http.boot"),

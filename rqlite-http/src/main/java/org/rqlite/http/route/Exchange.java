@@ -2,6 +2,7 @@
 package org.rqlite.http.route;
 
 import io.helidon.http.Header;
+import io.helidon.http.HeaderName;
 import io.helidon.http.HeaderNames;
 import io.helidon.http.HeaderValues;
 import io.helidon.http.Status;
@@ -12,10 +13,12 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.rqlite.api.DatabaseSource;
+import org.rqlite.api.IdempotencyKey;
 import org.rqlite.api.Origin;
 import org.rqlite.api.SinkClosedException;
 import org.rqlite.http.guard.BodyStream;
@@ -35,6 +38,7 @@ import org.rqlite.security.Credentials;
 /// One request and its answer. The request's thread only.
 final class Exchange {
     private static final Header CLOSE = HeaderValues.CONNECTION_CLOSE;
+    private static final HeaderName KEY = HeaderNames.create("Idempotency-Key");
     private static final int PIECE_SIZE = 64 * 1024;
     private static final int HELD_SIZE = 1024 * 1024; // an answer of at most this size is all or nothing
 
@@ -121,8 +125,29 @@ final class Exchange {
 
     /// Who sent the request, for the list of running requests and the log.
     Origin origin() {
-        var user = Caller.CURRENT.orElse(Credentials.ANONYMOUS) instanceof Credentials given ? given.username() : "";
-        return new Origin(user, clientAddress().getAddress().getHostAddress());
+        return new Origin(user(), clientAddress().getAddress().getHostAddress());
+    }
+
+    private static String user() {
+        return Caller.CURRENT.orElse(Credentials.ANONYMOUS) instanceof Credentials given ? given.username() : "";
+    }
+
+    /// The header `Idempotency-Key`.
+    ///
+    /// @throws RequestFault if it is malformed
+    Optional<IdempotencyKey> key() {
+        if (!request.headers().contains(KEY)) return Optional.empty();
+        try {
+            return Optional.of(
+                    IdempotencyKey.parse(user(), request.headers().get(KEY).values()));
+        } catch (IllegalArgumentException e) {
+            throw new RequestFault(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /// The status of a document or a stream, if it is not 200.
+    void status(int code) {
+        response.status(Status.create(code));
     }
 
     String contentType() {

@@ -26,6 +26,7 @@ import org.rqlite.api.StaleReadException;
 import org.rqlite.api.TransactionFailedException;
 import org.rqlite.http.json.JsonWriter;
 import org.rqlite.http.params.RequestFault;
+import org.rqlite.http.result.ErrorCode;
 import org.rqlite.http.result.ResultForm;
 import org.rqlite.http.result.ResultWriter;
 
@@ -70,7 +71,7 @@ final class LoadEndpoint {
                 return services.get().loads().load(request, results);
             } catch (RefusedException e) {
                 Access.checkLeader(e, "load");
-                if (message(e).equals(OF_RQLITE)) throw e; // it is 200 there
+                if (message(e).equals(OF_RQLITE) || ErrorCode.of(e).isOfKey()) throw e; // the first is 200 there
                 throw new RequestFault(message(e));
             }
         };
@@ -104,9 +105,11 @@ final class LoadEndpoint {
         if (begin.length < BOOT_BYTES_MIN) throw new RequestFault(503, "EOF");
         if (!isDatabase(begin)) throw new RequestFault(message(new InvalidDatabaseException()));
         try {
-            services.get().loads().boot(bytes);
+            services.get().loads().boot(keyed(exchange, bytes));
         } catch (DatabaseException e) {
-            throw bootFault(e);
+            if (!ErrorCode.of(e).isOfKey()) throw bootFault(e);
+            texts.refuseKey(exchange, e);
+            return;
         }
         exchange.empty(Status.OK_200);
     }
@@ -117,7 +120,13 @@ final class LoadEndpoint {
 
     private Served load(Exchange exchange, DatabaseSource source) {
         var parameters = exchange.parameters();
-        return services.get().loads().load(source, parameters.timeout(), parameters.hasTimeout(), exchange.origin());
+        return services.get()
+                .loads()
+                .load(keyed(exchange, source), parameters.timeout(), parameters.hasTimeout(), exchange.origin());
+    }
+
+    private static DatabaseSource keyed(Exchange exchange, DatabaseSource source) {
+        return exchange.key().map(source::with).orElse(source);
     }
 
     private void answer(Exchange exchange, Supplier<Served> load) {
@@ -127,7 +136,9 @@ final class LoadEndpoint {
             served = load.get();
         } catch (DatabaseException e) {
             Access.checkLeader(e, "load");
-            throw loadFault(e);
+            if (!ErrorCode.of(e).isOfKey()) throw loadFault(e);
+            texts.refuseKey(exchange, e);
+            return;
         }
         var elapsed = System.nanoTime() - begun;
         var form = new ResultForm(

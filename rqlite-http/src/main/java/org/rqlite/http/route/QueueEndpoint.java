@@ -43,7 +43,8 @@ final class QueueEndpoint {
             throw new RequestFault(503, "leader not found");
         }
         var waits = parameters.has("wait");
-        var work = Work.of(statements(exchange, waits), caller(exchange));
+        var plain = Work.of(statements(exchange, waits), caller(exchange));
+        var work = exchange.key().map(plain::with).orElse(plain);
         var deadline = start + parameters.timeout().toNanos();
         try {
             var write = put(exchange, work, deadline);

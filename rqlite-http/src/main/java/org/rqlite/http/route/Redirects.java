@@ -70,6 +70,14 @@ final class Redirects {
         return services.get().cluster().leader().filter(peer -> !peer.id().equals(self));
     }
 
+    /// The URL of the leader's API; empty if there is none that a client could use, or it is this node's.
+    String leaderUrl() {
+        return otherLeader()
+                .map(Peer::apiUrl)
+                .filter(api -> !api.contains(LINK_LOCAL))
+                .orElse("");
+    }
+
     /// Whether only the leader may serve it. A mixed request at level `none` that turns out to write is passed on.
     private boolean needsLeader(Request request) {
         return switch (request.kind()) {

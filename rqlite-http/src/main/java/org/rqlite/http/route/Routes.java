@@ -73,6 +73,7 @@ final class Routes {
             case EXECUTE -> execute(exchange);
             case QUERY -> data.query(exchange);
             case REQUEST -> data.request(exchange);
+            case STATEMENTS -> statements(exchange);
             case BACKUP -> backup.backup(exchange);
             case LOAD -> load.load(exchange);
             case BOOT -> load.boot(exchange);
@@ -103,6 +104,7 @@ final class Routes {
     private boolean allowsMethod(Exchange exchange, Endpoint endpoint) {
         return switch (endpoint) {
             case EXECUTE, REQUEST -> posts(exchange);
+            case STATEMENTS -> allowed(exchange, exchange.isPost() || exchange.isDelete());
             case QUERY, SQL, VERIFY -> getsOrPosts(exchange);
             case BACKUP, READYZ, METRICS -> allowedText(exchange, exchange.isGet());
             case LOAD, BOOT, SNAPSHOT, REAP -> allowedText(exchange, exchange.isPost());
@@ -118,6 +120,11 @@ final class Routes {
     private void execute(Exchange exchange) {
         if (exchange.parameters().has(QUEUED)) queue.execute(exchange);
         else data.execute(exchange);
+    }
+
+    private void statements(Exchange exchange) {
+        if (exchange.isDelete()) running.cancelOwn(exchange);
+        else data.statements(exchange, access.mayWrite(exchange));
     }
 
     private void leader(Exchange exchange) {

@@ -51,6 +51,19 @@ final class RunningEndpoint {
         exchange.empty(Status.ACCEPTED_202);
     }
 
+    /// The same for the request of this client that has the same key.
+    void cancelOwn(Exchange exchange) {
+        var key =
+                exchange.key().orElseThrow(() -> new RequestFault("give the Idempotency-Key of the request to cancel"));
+        try {
+            if (!services.get().running().cancel(key, exchange.parameters().timeout()))
+                throw new RequestFault(404, "no request with this key is running on this node");
+        } catch (DatabaseException e) {
+            throw fault(e, "cancel");
+        }
+        exchange.empty(Status.ACCEPTED_202);
+    }
+
     private static String id(Exchange exchange) {
         var escaped = exchange.path().substring(PATH.length() + 1);
         try {

@@ -11,7 +11,8 @@ public interface Rows extends AutoCloseable {
     /// The next row, or null after the last one. Each value is a `Long`, a `Double`, a `String`, a `byte[]` or null.
     ///
     /// @throws SQLException if the statement has failed at this row, or the rest cannot be fetched
-    @Nullable Object @Nullable [] next() throws SQLException;
+    @Nullable
+    Object @Nullable [] next() throws SQLException;
 
     /// Gives up the remaining rows. May be called twice.
     @Override

@@ -77,7 +77,8 @@ record TransferLog(Loads loads) implements Loads {
     }
 
     private static DatabaseSource counting(AtomicLong bytes, DatabaseSource source) {
-        return sink -> source.copyTo(counting(bytes, sink));
+        DatabaseSource counted = sink -> source.copyTo(counting(bytes, sink));
+        return source.key().map(counted::with).orElse(counted);
     }
 
     private static BackupSink counting(AtomicLong bytes, BackupSink sink) {

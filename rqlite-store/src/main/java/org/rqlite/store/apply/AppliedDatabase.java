@@ -9,7 +9,6 @@ import org.rqlite.engine.log.ConnectionState;
 import org.rqlite.engine.log.Entry;
 import org.rqlite.engine.log.LoggedRequest;
 import org.rqlite.engine.log.Position;
-import org.rqlite.engine.log.ReplicatedRecord;
 import org.rqlite.engine.log.RequestResult;
 import org.rqlite.engine.log.TermIndex;
 import org.rqlite.engine.sqlite.Applying;
@@ -42,11 +41,10 @@ public interface AppliedDatabase {
 
     /// Makes the main file the state after the last request applied, durably.
     ///
-    /// @param at the last entry applied
-    /// @param record the replicated record after it
+    /// @param state after the last entry applied
     /// @return false if a reader stood in the way: the snapshot before still counts
     /// @throws IOException if the disk refuses
-    boolean snapshot(TermIndex at, ReplicatedRecord record) throws IOException;
+    boolean snapshot(Applied state) throws IOException;
 
     /// Puts a snapshot that was received and forced (S10) in the place of the database: closes it, swaps the
     /// file, opens it again. Reads that wait go on with the new one; reads under way fail.
@@ -56,16 +54,15 @@ public interface AppliedDatabase {
     Applied replace() throws IOException;
 
     /// Puts a file that came through the log in the place of the database, durably: closes it, swaps the file, opens
-    /// it again with the settings of `record`. Reads that wait go on with the new one; reads under way fail. The
+    /// it again with the settings of `state`. Reads that wait go on with the new one; reads under way fail. The
     /// verdict on the file follows from its bytes alone (I2).
     ///
     /// @param file all of it, on this disk; moved or left alone
     /// @param load what it should be
-    /// @param at its entry, the last one applied then
-    /// @param record the replicated record after it
+    /// @param state after its entry
     /// @return why it is no database, if so: then nothing was changed
     /// @throws IOException if the disk refuses; nothing may be applied after that
-    Optional<String> load(Path file, Entry.Load load, TermIndex at, ReplicatedRecord record) throws IOException;
+    Optional<String> load(Path file, Entry.Load load, Applied state) throws IOException;
 
     /// Hashes a piece of the database as it is now, beside what is applied next, if there is somebody to ask for it.
     ///

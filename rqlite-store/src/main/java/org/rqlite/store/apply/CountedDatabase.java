@@ -9,7 +9,6 @@ import org.rqlite.engine.log.ConnectionState;
 import org.rqlite.engine.log.Entry;
 import org.rqlite.engine.log.LoggedRequest;
 import org.rqlite.engine.log.Position;
-import org.rqlite.engine.log.ReplicatedRecord;
 import org.rqlite.engine.log.RequestResult;
 import org.rqlite.engine.log.TermIndex;
 import org.rqlite.engine.sqlite.Applying;
@@ -48,9 +47,9 @@ public record CountedDatabase(AppliedDatabase database, DatabaseCounters counter
     }
 
     @Override
-    public boolean snapshot(TermIndex at, ReplicatedRecord record) throws IOException {
+    public boolean snapshot(Applied state) throws IOException {
         var begun = System.nanoTime();
-        var taken = database.snapshot(at, record);
+        var taken = database.snapshot(state);
         counters.snapshot(taken, System.nanoTime() - begun);
         return taken;
     }
@@ -63,9 +62,9 @@ public record CountedDatabase(AppliedDatabase database, DatabaseCounters counter
     }
 
     @Override
-    public Optional<String> load(Path file, Entry.Load load, TermIndex at, ReplicatedRecord record) throws IOException {
+    public Optional<String> load(Path file, Entry.Load load, Applied state) throws IOException {
         var begun = System.nanoTime();
-        var fault = database.load(file, load, at, record);
+        var fault = database.load(file, load, state);
         counters.loaded(fault.isEmpty(), System.nanoTime() - begun);
         return fault;
     }

@@ -102,6 +102,7 @@ public final class DatabaseCounters {
         return switch (result) {
             case RequestResult.Answered answered -> errors(answered.results());
             case RequestResult.Failed _ -> 1;
+            case RequestResult.Repeated _, RequestResult.KeyExpired _, RequestResult.KeyReused _ -> 0;
         };
     }
 

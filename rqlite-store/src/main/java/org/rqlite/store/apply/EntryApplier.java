@@ -129,6 +129,18 @@ public final class EntryApplier {
         handOut(items, ends, group.outcomes);
     }
 
+    private List<RequestResult> run(RequestGroup group) {
+        var reading = current;
+        current = group;
+        var done = runner.apply(group);
+        current = reading;
+        if (done.size() != group.requests().size()) {
+            throw new IllegalStateException(
+                    done.size() + " results for " + group.requests().size() + " requests");
+        }
+        return done;
+    }
+
     /// What one call of [#apply] has come to.
     private final class Group {
         private Optional<ReplicatedRecord> record;
@@ -157,14 +169,8 @@ public final class EntryApplier {
 
         void run() {
             if (requests.isEmpty()) return;
-            var reading = current;
-            var running = new RequestGroup(positions.getFirst().index(), requests, positions);
-            current = running;
-            var done = runner.apply(running);
-            current = reading;
-            if (done.size() != requests.size()) {
-                throw new IllegalStateException(done.size() + " results for " + requests.size() + " requests");
-            }
+            var all = new RequestGroup(positions.getFirst().index(), requests, positions);
+            var done = state.keys().run(all, EntryApplier.this::run);
             outcomes.addAll(done);
             var ran = requests;
             record = record.map(r -> after(r, ran));
@@ -195,10 +201,15 @@ public final class EntryApplier {
         }
         // within an upload the earlier pieces are in the log alone (S8)
         if (now.record().isEmpty() || now.record().get().upload().isPresent()) return OptionalLong.empty();
-        if (!database.snapshot(now.at(), now.record().get())) return OptionalLong.empty();
+        if (!database.snapshot(withKeys(now.at(), now.record().get()))) return OptionalLong.empty();
         clean = now.at();
         told = clean;
         return OptionalLong.of(clean.index());
+    }
+
+    private Applied withKeys(TermIndex at, ReplicatedRecord record) {
+        return new Applied(
+                at, Optional.of(record), clock.instant(), state.keys().encode());
     }
 
     /// See [AppliedDatabase#forceWal()]; any thread.
@@ -213,6 +224,7 @@ public final class EntryApplier {
         var open = applied().record().flatMap(record -> record.upload());
         if (open.isPresent()) uploads.delete(open.get().id()); // no snapshot is taken within an upload
         var installed = database.replace();
+        state.keys().restore(installed.keys());
         clean = installed.at();
         told = clean;
         state.publish(new Applied(installed.at(), installed.record(), clock.instant()));
@@ -261,13 +273,27 @@ public final class EntryApplier {
             group.outcomes.add(new RequestResult.Failed("the load was given up, nothing was changed"));
             return;
         }
+        var claim = load.key().map(key -> state.keys().claim(key, at.index() + 1));
+        group.record = Optional.of(with(record, Optional.empty()));
+        if (claim.isPresent() && !claim.get().runs()) {
+            uploads.delete(load.upload());
+            group.outcomes.add(claim.get().instead());
+            return;
+        }
+        var done = new RequestResult.Answered(List.of());
+        claim.ifPresent(own -> own.ended(done)); // the snapshot that the load makes has its slot
         var loaded = with(fresh(record), Optional.empty());
-        var fault = database.load(uploads.file(load.upload()), load, at, loaded);
+        var fault = database.load(uploads.file(load.upload()), load, withKeys(at, loaded));
         uploads.delete(load.upload());
-        group.record = Optional.of(fault.isPresent() ? with(record, Optional.empty()) : loaded);
-        if (fault.isEmpty()) group.clean = Optional.of(at);
-        group.outcomes.add(fault.<RequestResult>map(RequestResult.Failed::new)
-                .orElseGet(() -> new RequestResult.Answered(List.of())));
+        if (fault.isPresent()) {
+            var failed = new RequestResult.Failed(fault.get());
+            claim.ifPresent(own -> own.ended(failed));
+            group.outcomes.add(failed);
+            return;
+        }
+        group.record = Optional.of(loaded);
+        group.clean = Optional.of(at);
+        group.outcomes.add(done);
     }
 
     private static boolean isWhole(ReplicatedRecord record, Entry.Load load) {

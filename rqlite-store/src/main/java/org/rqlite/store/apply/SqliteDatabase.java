@@ -7,14 +7,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.rqlite.api.Bytes;
 import org.rqlite.api.Halt;
 import org.rqlite.engine.log.ConnectionState;
 import org.rqlite.engine.log.Entry;
 import org.rqlite.engine.log.LoggedRequest;
 import org.rqlite.engine.log.Position;
-import org.rqlite.engine.log.RecordCodec;
-import org.rqlite.engine.log.ReplicatedRecord;
 import org.rqlite.engine.log.RequestResult;
 import org.rqlite.engine.log.TermIndex;
 import org.rqlite.engine.sqlite.Applying;
@@ -98,11 +95,11 @@ public final class SqliteDatabase implements AppliedDatabase {
     }
 
     @Override
-    public boolean snapshot(TermIndex at, ReplicatedRecord record) throws IOException {
-        var bytes = Bytes.copyOf(RecordCodec.encode(record));
+    public boolean snapshot(Applied state) throws IOException {
+        var bytes = state.encode();
         if (!engine.drafts().pause(DRAFT_WAIT)) return false;
         try {
-            return switch (folder.snapshot(at, bytes, () -> engine.checkpoint() instanceof Checkpoint.Done)) {
+            return switch (folder.snapshot(state.at(), bytes, () -> engine.checkpoint() instanceof Checkpoint.Done)) {
                 case SnapshotOutcome.Taken _ -> true;
                 case SnapshotOutcome.Busy _, SnapshotOutcome.Held _ -> false;
             };
@@ -120,12 +117,12 @@ public final class SqliteDatabase implements AppliedDatabase {
     }
 
     @Override
-    public Optional<String> load(Path file, Entry.Load load, TermIndex at, ReplicatedRecord record) throws IOException {
-        var fault = folder.adopt(file, load, at, Bytes.copyOf(RecordCodec.encode(record)));
+    public Optional<String> load(Path file, Entry.Load load, Applied state) throws IOException {
+        var fault = folder.adopt(file, load, state.at(), state.encode());
         if (fault.isPresent()) return fault;
         engine.replace("a loaded database", () -> {
             folder.replaceByLoaded();
-            return record.connection();
+            return state.record().orElseThrow().connection();
         });
         return Optional.empty();
     }

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.rqlite.api.Database;
 import org.rqlite.api.DatabaseSource;
+import org.rqlite.api.InvalidDatabaseException;
 import org.rqlite.api.Loads;
 import org.rqlite.api.Origin;
 import org.rqlite.api.Request;
@@ -19,6 +20,9 @@ import org.rqlite.engine.sql.DumpText;
 /// Loads as each node of a cluster offers them: the file is taken and checked here, then loaded here or sent to the
 /// leader. SQL text is run like any other.
 public final class ClusterLoads implements Loads {
+    private static final String KEYED_TEXT = "a text of this size is loaded in several transactions, which one"
+            + " Idempotency-Key cannot cover: send it without the key, or load a database file; nothing was changed";
+
     private final LocalLoads here;
     private final LoadForwarding forwarding;
     private final Database database;
@@ -43,11 +47,12 @@ public final class ClusterLoads implements Loads {
 
     @Override
     public Served load(DatabaseSource database, Duration timeout, boolean firmTimeout, Origin origin) {
-        forwarding.requireLeader(timeout);
+        forwarding.requireLeader(database, timeout);
         return here.with(
-                database,
-                file -> forwarding.run(file, timeout, here::load),
-                file -> new TextLoad(this, timeout, firmTimeout, origin).run(file));
+                database, file -> forwarding.run(file, database, timeout, () -> here.load(file, database)), file -> {
+                    if (database.key().isPresent()) throw new InvalidDatabaseException(KEYED_TEXT);
+                    return new TextLoad(this, timeout, firmTimeout, origin).run(file);
+                });
     }
 
     @Override
@@ -63,26 +68,18 @@ public final class ClusterLoads implements Loads {
             statements.add(Statement.of("ROLLBACK"));
             statements.add(Statement.of(String.join(";", now.get().pragmas())));
         }
-        var loadable = new Request(
-                text.kind(),
-                statements,
-                text.transaction(),
-                text.read(),
-                text.dbTimeout(),
-                text.timeout(),
-                false,
-                text.firmTimeout(),
-                text.origin());
         return database.run(
-                loadable, new FirstResults(results, text.statements().size()));
+                text.with(statements),
+                new FirstResults(results, text.statements().size()));
     }
 
     @Override
     public void boot(DatabaseSource database) {
         here.requireAlone();
+        if (database.key().isPresent()) forwarding.requireLeader(database, Duration.ofSeconds(1));
         var _ = here.with(database, file -> {
             here.requireAlone();
-            return here.load(file);
+            return here.load(file, database);
         });
     }
 }

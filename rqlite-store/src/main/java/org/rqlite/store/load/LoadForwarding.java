@@ -5,8 +5,12 @@ import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.function.Function;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.rqlite.api.CommitUnknownException;
+import org.rqlite.api.DatabaseSource;
+import org.rqlite.api.IdempotencyKey;
 import org.rqlite.api.LeaderNotFoundException;
 import org.rqlite.api.OverloadedException;
 import org.rqlite.api.Peer;
@@ -23,13 +27,17 @@ public final class LoadForwarding {
     private final LeaderSearch search;
     private final PeerClient client;
     private final ForwardCounters counters;
+    private final Consumer<Duration> requireKeys;
 
     /// Sends the loads of one node's clients.
     ///
     /// @param search finds the leader
     /// @param client reaches the leader
     /// @param counters of what is forwarded
-    public LoadForwarding(LeaderSearch search, PeerClient client, ForwardCounters counters) {
+    /// @param requireKeys throws if the cluster takes no keys within this time
+    public LoadForwarding(
+            LeaderSearch search, PeerClient client, ForwardCounters counters, Consumer<Duration> requireKeys) {
+        this.requireKeys = requireKeys;
         this.search = search;
         this.client = client;
         this.counters = counters;
@@ -39,25 +47,27 @@ public final class LoadForwarding {
     ///
     /// @param timeout longest wait
     /// @throws org.rqlite.api.DatabaseException if there is none in time
-    public void requireLeader(Duration timeout) {
+    public void requireLeader(DatabaseSource database, Duration timeout) {
+        if (database.key().isPresent()) requireKeys.accept(timeout);
         var _ = search.run(timeout, () -> false, () -> true, _ -> true);
     }
 
     /// Loads a file.
     ///
     /// @param file checked
+    /// @param source that it came from, for its key
     /// @param timeout longest wait for a leader
     /// @param here loads it if this node leads
     /// @return where it was loaded
     /// @throws org.rqlite.api.DatabaseException as [org.rqlite.api.Loads#load]
-    public Served run(Path file, Duration timeout, Function<Path, Served> here) {
-        return search.run(timeout, () -> false, () -> here.apply(file), leader -> send(leader, file));
+    public Served run(Path file, DatabaseSource source, Duration timeout, Supplier<Served> here) {
+        return search.run(timeout, () -> false, here, leader -> send(leader, file, source.key()));
     }
 
-    private Served send(Peer leader, Path file) {
+    private Served send(Peer leader, Path file, Optional<IdempotencyKey> key) {
         counters.loadSent();
         try {
-            return client.load(leader.raftAddress(), file).by(leader.raftAddress());
+            return client.load(leader.raftAddress(), file, key).by(leader.raftAddress());
         } catch (PeerException e) {
             counters.loadFailed();
             throw switch (e.kind()) {

@@ -8,9 +8,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import org.rqlite.api.DatabaseSource;
+import org.rqlite.api.IdempotencyKey;
 import org.rqlite.api.InvalidDatabaseException;
 import org.rqlite.api.Loads;
 import org.rqlite.api.NotLeaderException;
@@ -18,7 +20,8 @@ import org.rqlite.api.OverloadedException;
 import org.rqlite.api.RefusedException;
 import org.rqlite.api.RequestTooLargeException;
 import org.rqlite.api.Served;
-import org.rqlite.engine.log.RequestResult;
+import org.rqlite.api.TransactionFailedException;
+import org.rqlite.engine.log.LoggedKey;
 import org.rqlite.engine.sqlite.PlatformIndexes;
 import org.rqlite.engine.sqlite.QuickCheck;
 import org.rqlite.store.disk.DatabaseHeader;
@@ -26,6 +29,7 @@ import org.rqlite.store.disk.FreeSpace;
 import org.rqlite.store.propose.DatabaseProposer;
 import org.rqlite.store.raft.RaftNode;
 import org.rqlite.store.read.ReadLevels;
+import org.rqlite.store.request.Results;
 import org.rqlite.store.room.RoomRules;
 
 /// What one node does of a load: takes the file to its disk, checks it, and if it leads, sends it through the
@@ -95,15 +99,21 @@ public final class LocalLoads {
     }
 
     /// Loads a file that was checked, if this node leads.
-    public Served load(Path file) {
+    ///
+    /// @param source that it came from, for its key
+    public Served load(Path file, DatabaseSource source) {
         levels.requireReadyLeader();
-        return load(file, () -> {});
+        return load(file, source.key(), () -> {});
     }
 
     /// The same also while the node serves no clients.
     ///
     /// @param lastCheck as for [DatabaseProposer#load]
     public Served load(Path file, Runnable lastCheck) {
+        return load(file, Optional.empty(), lastCheck);
+    }
+
+    private Served load(Path file, Optional<IdempotencyKey> key, Runnable lastCheck) {
         if (!node.isReadyLeader()) throw new NotLeaderException();
         try {
             PlatformIndexes.adapt(file);
@@ -111,11 +121,13 @@ public final class LocalLoads {
             if (room() - RESERVE_BYTES < (COPIES - 1) * size) throw noRoom(size);
             rules.checkLoad(size);
             DatabaseHeader.mark(file, DatabaseHeader.WAL); // as the writer would, but outside of a checkpoint (I5)
-            var committed = new DatabaseProposer(node.proposer()).load(file, DatabaseHeader.sum(file), lastCheck);
-            return switch (committed.result()) {
-                case RequestResult.Answered _ -> new Served(committed.index() + 1); // rqlite counts from 1
-                case RequestResult.Failed(var message) -> throw new InvalidDatabaseException(message);
-            };
+            var sum = DatabaseHeader.sum(file);
+            var logged = key.map(given -> LoggedKey.of(given, sum));
+            var committed = new DatabaseProposer(node.proposer()).load(file, sum, logged, lastCheck);
+            var _ = Results.of(committed.result());
+            return Results.served(committed);
+        } catch (TransactionFailedException e) {
+            throw new InvalidDatabaseException(String.valueOf(e.getMessage()));
         } catch (IOException e) {
             throw new OverloadedException("load failed, nothing was changed: " + e.getMessage());
         }

@@ -102,6 +102,7 @@ record AuthorizedHandler(PeerHandler node, Authorizer authorizer, Caller caller,
                 anew ? Set.of(Permission.SNAPSHOT) : Set.of(Permission.SNAPSHOT, Permission.STATUS);
             case Question.Running _ -> Permission.LISTING;
             case Question.Cancel _ -> Permission.CANCELLING;
+            case Question.CancelOwn _ -> Set.of(Permission.QUERY);
             case Question.Found _,
                     Question.Consent _,
                     Question.Hello _,

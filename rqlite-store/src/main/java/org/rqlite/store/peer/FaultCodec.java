@@ -31,6 +31,7 @@ final class FaultCodec {
     private static final int COMMIT_UNKNOWN = 9;
     private static final int REQUEST_TOO_LARGE = 10;
     private static final int INVALID_DATABASE = 11;
+    private static final int KEY_EXPIRED = 12;
 
     private FaultCodec() {}
 
@@ -41,6 +42,11 @@ final class FaultCodec {
             case NotReadyException _ -> out.put(NOT_READY);
             case NotOpenException _ -> out.put(NOT_OPEN);
             case StaleReadException _ -> out.put(STALE_READ);
+            case RefusedException refusal
+            when refusal.expiredAt().isPresent() -> {
+                out.put(KEY_EXPIRED);
+                out.putVar(refusal.expiredAt().getAsLong());
+            }
             case RefusedException _ -> putText(out, REFUSED, fault);
             case TransactionFailedException _ -> putText(out, TRANSACTION_FAILED, fault);
             case OverloadedException _ -> putText(out, OVERLOADED, fault);
@@ -59,6 +65,7 @@ final class FaultCodec {
             case NOT_READY -> new NotReadyException();
             case NOT_OPEN -> new NotOpenException();
             case STALE_READ -> new StaleReadException();
+            case KEY_EXPIRED -> RefusedException.keyExpired(in.getVar());
             case REFUSED -> new RefusedException(in.getText());
             case TRANSACTION_FAILED -> new TransactionFailedException(in.getText());
             case OVERLOADED -> new OverloadedException(in.getText());

@@ -3,26 +3,32 @@ package org.rqlite.store.peer;
 
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Optional;
 import org.rqlite.api.ConsistencyLevel;
+import org.rqlite.api.Exact;
+import org.rqlite.api.IdempotencyKey;
 import org.rqlite.api.Origin;
 import org.rqlite.api.ReadPolicy;
 import org.rqlite.api.Request;
 import org.rqlite.engine.log.ByteReader;
 import org.rqlite.engine.log.ByteWriter;
 import org.rqlite.engine.log.EntryFormatException;
+import org.rqlite.engine.log.RequestCodec;
 import org.rqlite.engine.log.StatementCodec;
 
 /// The bytes of a request that one node forwards to another: kind, flags, number, origin, read policy, times,
 /// statements.
 ///
-/// The flags `FIRM` and `TRACKED`, with the number and the origin, exist from feature level 4. Earlier releases refuse
-/// them.
+/// The flags `FIRM`, `TRACKED`, `EXACT` and `KEYED`, with the parts that they announce, exist from feature level 4.
+/// Earlier releases refuse them.
 final class ForwardCodec {
     private static final int TRANSACTION = 1;
     private static final int STRICT = 2;
     private static final int QUALIFIED = 4;
     private static final int FIRM = 8;
     private static final int TRACKED = 16;
+    private static final int EXACT = 32;
+    private static final int KEYED = 64;
 
     private ForwardCodec() {}
 
@@ -39,12 +45,16 @@ final class ForwardCodec {
                 | (request.read().strict() ? STRICT : 0)
                 | (request.qualified() ? QUALIFIED : 0)
                 | (request.firmTimeout() ? FIRM : 0)
-                | (tracked ? TRACKED : 0));
+                | (tracked ? TRACKED : 0)
+                | (request.exact().isPresent() ? EXACT : 0)
+                | (request.key().isPresent() ? KEYED : 0));
         if (tracked) {
             out.putVar(number);
             out.putText(request.origin().user());
             out.putText(request.origin().client());
         }
+        request.exact().ifPresent(exact -> RequestCodec.put(out, exact));
+        request.key().ifPresent(key -> put(out, key));
         out.put(tag(request.read().level()));
         putTime(out, request.read().freshness());
         putTime(out, request.read().linearizableTimeout());
@@ -59,13 +69,15 @@ final class ForwardCodec {
         var in = new ByteReader(ByteBuffer.wrap(bytes));
         var kind = kind(in.get());
         var flags = in.get();
-        if ((flags & ~(TRANSACTION | STRICT | QUALIFIED | FIRM | TRACKED)) != 0)
+        if ((flags & ~(TRANSACTION | STRICT | QUALIFIED | FIRM | TRACKED | EXACT | KEYED)) != 0)
             throw new EntryFormatException("unknown flags: " + flags);
         var origin = Origin.UNKNOWN;
         if ((flags & TRACKED) != 0) {
             var _ = in.getVar(); // the number
             origin = new Origin(in.getText(), in.getText());
         }
+        var exact = (flags & EXACT) == 0 ? Optional.<Exact>empty() : Optional.of(RequestCodec.getExact(in));
+        var key = (flags & KEYED) == 0 ? Optional.<IdempotencyKey>empty() : Optional.of(getKey(in));
         var level = level(in.get());
         var freshness = getTime(in);
         var linearizableTimeout = getPositiveTime(in);
@@ -77,7 +89,23 @@ final class ForwardCodec {
         var transaction = (flags & TRANSACTION) != 0;
         var qualified = (flags & QUALIFIED) != 0;
         var firm = (flags & FIRM) != 0;
-        return new Request(kind, statements, transaction, read, dbTimeout, timeout, qualified, firm, origin);
+        return new Request(
+                kind, statements, transaction, read, dbTimeout, timeout, qualified, firm, origin, exact, key);
+    }
+
+    static void put(ByteWriter out, IdempotencyKey key) {
+        out.putText(key.user());
+        out.putText(key.name());
+        out.putVar(key.number());
+        out.putVar(key.since());
+    }
+
+    static IdempotencyKey getKey(ByteReader in) {
+        try {
+            return new IdempotencyKey(in.getText(), in.getText(), in.getVar(), in.getVar());
+        } catch (IllegalArgumentException _) {
+            throw new EntryFormatException("a key out of range");
+        }
     }
 
     /// The number under which the sender lists a request as running, or 0.

@@ -2,7 +2,9 @@
 package org.rqlite.store.peer;
 
 import java.nio.ByteBuffer;
+import java.util.Optional;
 import org.rqlite.api.DatabaseException;
+import org.rqlite.api.IdempotencyKey;
 import org.rqlite.api.Served;
 import org.rqlite.engine.log.ByteReader;
 import org.rqlite.engine.log.ByteWriter;
@@ -12,12 +14,24 @@ import org.rqlite.engine.log.EntryFormatException;
 final class LoadCodec {
     private static final int SERVED = 1;
     private static final int FAULT = 2;
+    private static final int REPEATED = 3;
 
     private LoadCodec() {}
 
+    static byte[] encode(IdempotencyKey key) {
+        var out = new ByteWriter(64);
+        ForwardCodec.put(out, key);
+        return out.toArray();
+    }
+
+    /// @throws EntryFormatException if the bytes are no key
+    static IdempotencyKey key(byte[] bytes) {
+        return ForwardCodec.getKey(new ByteReader(ByteBuffer.wrap(bytes)));
+    }
+
     static byte[] encode(Served served) {
         var out = new ByteWriter(16);
-        out.put(SERVED);
+        out.put(served.answer() == Served.Answer.FIRST ? SERVED : REPEATED);
         out.putVar(served.raftIndex());
         return out.toArray();
     }
@@ -36,6 +50,7 @@ final class LoadCodec {
         var tag = in.get();
         return switch (tag) {
             case SERVED -> new Served(in.getVar());
+            case REPEATED -> new Served(in.getVar(), Optional.empty(), Served.Answer.REPEATED);
             case FAULT -> throw FaultCodec.get(in);
             default -> throw new EntryFormatException("no kind of answer to a load: " + tag);
         };

@@ -41,6 +41,7 @@ final class MessageCodec {
     private static final int ENDED = 17;
     private static final int LAST_RESULT = 18;
     private static final int LOG = 19;
+    private static final int CANCEL_OWN = 20;
 
     // answers
     private static final int META_IS = 1;
@@ -81,6 +82,7 @@ final class MessageCodec {
             case Question.Ended(var report) -> message(ENDED, out -> VerificationCodec.put(out, report));
             case Question.LastResult _ -> message(LAST_RESULT, _ -> {});
             case Question.Running _ -> message(RUNNING, _ -> {});
+            case Question.CancelOwn(var key) -> message(CANCEL_OWN, out -> ForwardCodec.put(out, key));
             case Question.Cancel(var id) -> message(CANCEL, out -> out.putText(id));
             case Question.Found(var step) -> message(FOUND, out -> FoundingCodec.put(out, step));
             case Question.Remove(var nodeId) -> message(REMOVE, out -> out.putText(nodeId));
@@ -114,6 +116,7 @@ final class MessageCodec {
             case ENDED -> new Question.Ended(VerificationCodec.getReport(in));
             case LAST_RESULT -> new Question.LastResult();
             case RUNNING -> new Question.Running();
+            case CANCEL_OWN -> new Question.CancelOwn(ForwardCodec.getKey(in));
             case CANCEL -> new Question.Cancel(in.getText());
             case LOG -> new Question.Log();
             case ROOM -> new Question.Room();

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -17,6 +18,7 @@ import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 import org.rqlite.api.Backup;
 import org.rqlite.api.BackupSink;
+import org.rqlite.api.IdempotencyKey;
 import org.rqlite.api.Request;
 import org.rqlite.api.RequestTooLargeException;
 import org.rqlite.api.ResultSink;
@@ -283,9 +285,11 @@ public final class PeerClient implements AutoCloseable {
     /// @throws PeerException if the node did not answer; see [PeerException.Kind] for what is certain
     /// @throws IOException if the file cannot be read; nothing was done
     /// @throws org.rqlite.api.DatabaseException as the node told; same kind, same text
-    public Served load(String address, Path file) throws IOException {
+    public Served load(String address, Path file, Optional<IdempotencyKey> key) throws IOException {
+        var headers = headers();
+        key.ifPresent(given -> headers.put(Wire.KEY, LoadCodec.encode(given)));
         var longest = limits.forwardTimeMax();
-        try (var incoming = Incoming.start(address, channels.to(address), Wire.LOAD, headers(), longest, limits)) {
+        try (var incoming = Incoming.start(address, channels.to(address), Wire.LOAD, headers, longest, limits)) {
             send(file, incoming);
             var answer = incoming.next(longest);
             if (answer.isEmpty()) throw incoming.stopped("the answer was cut off");

@@ -99,7 +99,8 @@ public final class PeerService implements AutoCloseable {
             var refusal = CallCheck.otherCluster(from, handler.greeting());
             if (refusal.isPresent()) return refusal;
             var request = ForwardCodec.decode(message);
-            var results = new ResultPieces(limits.pieceBytes(), out::send);
+            var results = new ResultPieces(
+                    limits.pieceBytes(), out::send, request.exact().isPresent());
             var handle = new RequestHandle(ForwardCodec.number(message), new Cancellation());
             out.whenCancelled(() -> handle.cancellation().cancel(Cancellation.CLIENT_GONE));
             try {
@@ -156,8 +157,11 @@ public final class PeerService implements AutoCloseable {
             case CallCheck.Admitted(var from) -> {
                 var refusal = CallCheck.otherCluster(from, self);
                 if (refusal.isPresent()) yield refuse(call, refusal.get());
+                var key = headers.get(Wire.KEY);
                 yield new UploadCall(
-                        call, allowance, file -> handler(call, headers).load(from, file));
+                        call,
+                        allowance,
+                        file -> handler(call, headers).load(from, key == null ? file : file.with(LoadCodec.key(key))));
             }
         };
     }

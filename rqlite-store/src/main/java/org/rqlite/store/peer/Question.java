@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.rqlite.api.Bytes;
+import org.rqlite.api.IdempotencyKey;
 import org.rqlite.api.Verification;
 import org.rqlite.store.founding.FoundingMessage;
 
@@ -96,6 +97,9 @@ public sealed interface Question {
     ///
     /// @param id as [Answer.Running] has it
     record Cancel(String id) implements OfRunning {}
+
+    /// The same for the request's own client, who alone knows its key.
+    record CancelOwn(IdempotencyKey key) implements OfRunning {}
 
     /// A step of a founding, or an unasked reply of one. Answered by [Answer.Founding].
     ///

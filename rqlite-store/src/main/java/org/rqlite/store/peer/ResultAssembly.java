@@ -5,6 +5,8 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import org.rqlite.api.Changes;
 import org.rqlite.api.Column;
 import org.rqlite.api.DatabaseException;
 import org.rqlite.api.ResultSink;
@@ -68,7 +70,11 @@ final class ResultAssembly {
                 columns = -1;
                 sink.failed((int) in.getSigned(), in.getText());
             }
-            case ResultPieces.COLUMNS -> handOverColumns(in);
+            case ResultPieces.COLUMNS, ResultPieces.COLUMNS_OF_TABLES ->
+                handOverColumns(in, tag != ResultPieces.COLUMNS);
+            case ResultPieces.CHANGED ->
+                sink.changed(new Changes(
+                        in.getSigned(), in.getFlag() ? OptionalLong.of(in.getSigned()) : OptionalLong.empty()));
             case ResultPieces.ROW -> {
                 if (columns < 0) throw new EntryFormatException("a row without columns");
                 sink.row(readRow(in));
@@ -77,9 +83,9 @@ final class ResultAssembly {
                 columns = -1;
                 sink.rowsEnd(in.getSigned());
             }
-            case ResultPieces.SERVED -> {
+            case ResultPieces.SERVED, ResultPieces.REPEATED -> {
                 ended = true;
-                var served = new Served(in.getVar());
+                var served = tag == ResultPieces.SERVED ? new Served(in.getVar()) : repeated(in);
                 in.end();
                 return Optional.of(served);
             }
@@ -91,6 +97,10 @@ final class ResultAssembly {
         }
         in.end();
         return Optional.empty();
+    }
+
+    private static Served repeated(ByteReader in) {
+        return new Served(in.getVar(), Optional.empty(), in.getFlag() ? Served.Answer.PARTIAL : Served.Answer.REPEATED);
     }
 
     private Row readRow(ByteReader in) {
@@ -111,10 +121,11 @@ final class ResultAssembly {
         return row;
     }
 
-    private void handOverColumns(ByteReader in) {
+    private void handOverColumns(ByteReader in, boolean withTables) {
         var count = in.getCount(2);
         var named = new ArrayList<Column>(count);
-        for (var i = 0; i < count; i++) named.add(new Column(in.getText(), in.getText()));
+        for (var i = 0; i < count; i++)
+            named.add(new Column(in.getText(), in.getText(), withTables ? in.getText() : ""));
         columns = count;
         sink.columns(named);
     }

@@ -3,6 +3,7 @@ package org.rqlite.store.peer;
 
 import java.util.Arrays;
 import java.util.List;
+import org.rqlite.api.Changes;
 import org.rqlite.api.Column;
 import org.rqlite.api.DatabaseException;
 import org.rqlite.api.RequestTooLargeException;
@@ -28,6 +29,10 @@ final class ResultPieces implements ResultSink {
     static final int ROWS_END = 5;
     static final int SERVED = 6;
     static final int FAULT = 7;
+    // only in answers to exact requests, or to those with keys
+    static final int COLUMNS_OF_TABLES = 8;
+    static final int CHANGED = 9;
+    static final int REPEATED = 10;
 
     static final int NULL = 0;
     static final int INTEGER = 1;
@@ -42,9 +47,16 @@ final class ResultPieces implements ResultSink {
 
     private final int pieceBytes;
     private final Outlet outlet;
+    private final boolean withTables;
     private final ByteWriter out = new ByteWriter(256);
 
     ResultPieces(int pieceBytes, Outlet outlet) {
+        this(pieceBytes, outlet, false);
+    }
+
+    /// @param withTables whether the other node is told the tables of columns
+    ResultPieces(int pieceBytes, Outlet outlet, boolean withTables) {
+        this.withTables = withTables;
         this.pieceBytes = pieceBytes;
         this.outlet = outlet;
     }
@@ -68,11 +80,12 @@ final class ResultPieces implements ResultSink {
 
     @Override
     public void columns(List<Column> columns) {
-        var start = begin(COLUMNS);
+        var start = begin(withTables ? COLUMNS_OF_TABLES : COLUMNS);
         out.putVar(columns.size());
         for (var column : columns) {
             out.putText(column.name());
             out.putText(column.declaredType());
+            if (withTables) out.putText(column.table());
         }
         end(start);
     }
@@ -85,6 +98,15 @@ final class ResultPieces implements ResultSink {
     }
 
     @Override
+    public void changed(Changes changes) {
+        var start = begin(CHANGED);
+        out.putSigned(changes.rowsAffected());
+        out.putFlag(changes.rowid().isPresent());
+        changes.rowid().ifPresent(out::putSigned);
+        end(start);
+    }
+
+    @Override
     public void rowsEnd(long elapsedNanos) {
         var start = begin(ROWS_END);
         out.putSigned(elapsedNanos);
@@ -93,8 +115,10 @@ final class ResultPieces implements ResultSink {
 
     /// The last event of a request that was served.
     void served(Served served) {
-        var start = begin(SERVED);
+        var first = served.answer() == Served.Answer.FIRST;
+        var start = begin(first ? SERVED : REPEATED);
         out.putVar(served.raftIndex());
+        if (!first) out.putFlag(served.answer() == Served.Answer.PARTIAL);
         end(start);
         flush();
     }

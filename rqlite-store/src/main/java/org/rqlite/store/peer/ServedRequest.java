@@ -41,7 +41,8 @@ final class ServedRequest implements Forwarded {
         this.senderNumber = ForwardCodec.number(frame.request());
         this.stream = stream;
         this.limits = limits;
-        this.pieces = new ResultPieces(limits.pieceBytes() / 2, this::put);
+        this.pieces = new ResultPieces(
+                limits.pieceBytes() / 2, this::put, request.exact().isPresent());
     }
 
     long number() {

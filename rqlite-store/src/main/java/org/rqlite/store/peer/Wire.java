@@ -49,6 +49,9 @@ final class Wire {
     /// In whose name a call is made, a [Caller]; absent for nobody.
     static final Metadata.Key<String> CALLER = Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
 
+    /// The idempotency key of a load; from feature level 4.
+    static final Metadata.Key<byte[]> KEY = Metadata.Key.of("rqlite-key-bin", Metadata.BINARY_BYTE_MARSHALLER);
+
     private Wire() {}
 
     /// The head of a call.

@@ -19,6 +19,7 @@ import org.rqlite.api.DatabaseException;
 import org.rqlite.api.NotReadyException;
 import org.rqlite.api.OverloadedException;
 import org.rqlite.engine.log.Entry;
+import org.rqlite.engine.log.LoggedKey;
 import org.rqlite.store.apply.UploadFile;
 import org.rqlite.store.disk.PassingSum;
 
@@ -52,7 +53,7 @@ public final class DatabaseProposer {
     /// @throws OverloadedException if another load is under way, or leadership was lost; nothing was changed
     /// @throws CommitUnknownException if nobody knows whether the load took place
     /// @throws IOException if the file cannot be read; nothing was changed
-    public Committed load(Path file, long sum, Runnable lastCheck) throws IOException {
+    public Committed load(Path file, long sum, Optional<LoggedKey> key, Runnable lastCheck) throws IOException {
         var upload = begin();
         try (var in = Files.newInputStream(file)) {
             var bytes = Files.size(file);
@@ -62,7 +63,7 @@ public final class DatabaseProposer {
                 throw new OverloadedException(
                         GIVEN_UP + "the file read back from this node's disk has a different checksum");
             lastCheck.run();
-            return sendEnd(new Entry.Load(upload, bytes, sum));
+            return sendEnd(new Entry.Load(upload, bytes, sum, key));
         } finally {
             proposer.endUpload();
         }

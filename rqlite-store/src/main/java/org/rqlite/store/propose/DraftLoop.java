@@ -2,7 +2,10 @@
 package org.rqlite.store.propose;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.rqlite.api.Halt;
@@ -15,6 +18,7 @@ import org.rqlite.engine.sqlite.Draft;
 import org.rqlite.engine.sqlite.DraftRequest;
 import org.rqlite.engine.sqlite.Drafts;
 import org.rqlite.engine.sqlite.StepBudget;
+import org.rqlite.store.apply.KeySlots;
 
 /// The thread that drafts what the proposer offers, so that no request enters the log before it was seen to end (S16).
 /// It ends when the proposer is closed.
@@ -37,7 +41,8 @@ public final class DraftLoop {
     ///
     /// @param leads whether this node is the leader and has applied the entries of earlier terms
     /// @param writeBudget of a request whose client gave no `db_timeout`
-    public record Parts(Drafts drafts, Room room, BooleanSupplier leads, Duration writeBudget, Halt halt) {}
+    public record Parts(
+            Drafts drafts, KeySlots keys, Room room, BooleanSupplier leads, Duration writeBudget, Halt halt) {}
 
     /// The disk space of the voters.
     public interface Room {
@@ -78,10 +83,13 @@ public final class DraftLoop {
             turn.ended(0, () -> false, 0);
             return;
         }
-        var requests = proposals.stream()
-                .takeWhile(one -> one.subject().isPresent())
-                .map(this::limited)
-                .toList();
+        var index = proposer.appliedIndex();
+        var settled = proposals.getFirst().key().flatMap(key -> parts.keys().settled(key, index));
+        if (settled.isPresent()) {
+            turn.answer(new Committed(index - 1, settled.get()));
+            return;
+        }
+        var requests = running(proposals, index);
         var reads = proposals
                 .getFirst()
                 .subject()
@@ -100,6 +108,22 @@ public final class DraftLoop {
         }
     }
 
+    /// The first requests, as far as each of them would also run from the log. A draft of one that its key keeps from
+    /// running would leave those behind it on another state (S16).
+    private List<DraftRequest> running(List<Proposal> proposals, long index) {
+        var requests = new ArrayList<DraftRequest>();
+        var names = new HashSet<UUID>();
+        for (var proposal : proposals) {
+            var key = proposal.key();
+            var repeats = key.filter(known -> !names.add(known.name())
+                    || parts.keys().settled(known, index).isPresent());
+            if (proposal.subject().isEmpty() || (repeats.isPresent() && !requests.isEmpty())) break;
+            requests.add(limited(proposal));
+            if (key.isPresent() && key.get().since() > index) break; // it depends on the index of its entry
+        }
+        return requests;
+    }
+
     private static RuntimeException tooLarge(String message, boolean reads) {
         if (reads) return new OutOfBudgetException(new Draft.OutOfBudget(0, List.of()));
         return new RequestTooLargeException(message + NOTHING_WRITTEN);
@@ -115,7 +139,8 @@ public final class DraftLoop {
                 proposal.request().timeMillis(),
                 proposal.request().seed(),
                 subject.readsOnly() ? Math.min(logged.stepBudget(), READ_STEPS) : logged.stepBudget(),
-                logged.idempotencyKey());
+                logged.key(),
+                logged.exact());
         var given = subject.dbTimeout();
         var textTime = given.isZero() ? UNLIMITED : longer(given, TEXT_TIME_MIN);
         return new DraftRequest(

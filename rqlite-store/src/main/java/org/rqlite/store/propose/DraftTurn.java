@@ -92,6 +92,15 @@ final class DraftTurn {
 
     /// The first request must not enter the log; the others go on waiting.
     void refuse(RuntimeException why) {
+        takeFirst().outcome().completeExceptionally(why);
+    }
+
+    /// The first request need not enter the log, because its key has settled it; the others go on waiting.
+    void answer(Committed settled) {
+        takeFirst().outcome().complete(settled);
+    }
+
+    private Proposal takeFirst() {
         Proposal first;
         lock.lock();
         try {
@@ -102,6 +111,6 @@ final class DraftTurn {
             lock.unlock();
         }
         sendWaiting.run();
-        first.outcome().completeExceptionally(why);
+        return first;
     }
 }

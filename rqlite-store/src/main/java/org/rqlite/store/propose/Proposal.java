@@ -8,6 +8,7 @@ import java.util.function.BooleanSupplier;
 import org.rqlite.api.OverloadedException;
 import org.rqlite.api.TransactionFailedException;
 import org.rqlite.engine.log.EncodedRequest;
+import org.rqlite.engine.log.LoggedKey;
 import org.rqlite.engine.log.LoggedRequest;
 import org.rqlite.engine.sqlite.Cancellation;
 
@@ -90,6 +91,10 @@ public final class Proposal {
                 why.isPresent()
                         ? new TransactionFailedException(why.get() + DraftLoop.NOTHING_WRITTEN)
                         : new OverloadedException("timed out waiting to append to the log"));
+    }
+
+    Optional<LoggedKey> key() {
+        return subject.flatMap(known -> known.logged().key());
     }
 
     boolean needsDraft() {

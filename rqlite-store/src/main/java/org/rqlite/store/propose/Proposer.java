@@ -302,6 +302,11 @@ public final class Proposer implements BatchResults {
         return locked(() -> waiting.size());
     }
 
+    /// The last entry applied here, counted from 1.
+    long appliedIndex() {
+        return applied.get().at().index() + 1;
+    }
+
     DraftTurn draftTurn() {
         return drafts;
     }

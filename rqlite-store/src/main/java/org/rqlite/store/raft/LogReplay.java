@@ -85,7 +85,7 @@ public final class LogReplay {
         apply();
         var whole = applier.applied();
         if (whole.record().isEmpty()) throw new IOException("nothing was ever written here");
-        if (!database.snapshot(whole.at(), whole.record().get())) throw new IOException("the copy is in use");
+        if (!database.snapshot(whole)) throw new IOException("the copy is in use");
     }
 
     /// See [EntryApplier#position()].

@@ -24,6 +24,7 @@ import org.rqlite.store.apply.AppliedDatabase;
 import org.rqlite.store.apply.ApplyStop;
 import org.rqlite.store.apply.ApplyWatch;
 import org.rqlite.store.apply.EntryApplier;
+import org.rqlite.store.apply.KeySlots;
 import org.rqlite.store.apply.StateMachine;
 import org.rqlite.store.apply.UploadFile;
 import org.rqlite.store.disk.VoteFolder;
@@ -206,6 +207,11 @@ public final class RaftNode implements AutoCloseable {
     /// @return for the whole life of the node
     public Proposer proposer() {
         return proposer;
+    }
+
+    /// The slots of idempotency keys.
+    public KeySlots keys() {
+        return state.applied().keys();
     }
 
     /// The node's current state, for reports.

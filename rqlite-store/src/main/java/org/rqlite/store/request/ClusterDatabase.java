@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.store.request;
 
+import java.util.OptionalLong;
 import org.rqlite.api.Database;
 import org.rqlite.api.Request;
 import org.rqlite.api.ResultSink;
@@ -25,6 +26,11 @@ public final class ClusterDatabase implements Database {
     @Override
     public Served run(Request request, ResultSink results) {
         return registry.run(request, tracked -> run(tracked, results));
+    }
+
+    @Override
+    public OptionalLong keyIndex() {
+        return forwarding.keyIndex();
     }
 
     private Served run(TrackedRequest tracked, ResultSink results) {

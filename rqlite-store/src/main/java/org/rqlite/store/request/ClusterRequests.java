@@ -7,6 +7,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.stream.Stream;
+import org.rqlite.api.IdempotencyKey;
 import org.rqlite.api.LeaderNotFoundException;
 import org.rqlite.api.OverloadedException;
 import org.rqlite.api.Peer;
@@ -65,30 +66,34 @@ public final class ClusterRequests implements RunningRequests {
         var nodes = named.get().equals(self)
                 ? Stream.of(self)
                 : Stream.of(self, leader().orElse(self), named.get()).distinct();
-        for (var node : nodes.toList()) {
-            var answer = cancel(node, id, timeout);
-            if (!answer.found()) continue;
-            follow(node, answer.forwardedTo(), id, timeout);
-            return true;
-        }
-        return false;
+        return nodes.anyMatch(node -> cancel(node, new Question.Cancel(id), timeout));
     }
 
-    /// Cancels a request where a node has forwarded it. The node keeps waiting, so its client learns the outcome.
-    private void follow(String node, String forwardedTo, String id, Duration timeout) {
-        var target = forwardedTo;
+    @Override
+    public boolean cancel(IdempotencyKey key, Duration timeout) {
+        return cancel(registry.nodeId(), new Question.CancelOwn(key), timeout);
+    }
+
+    /// Cancels a request on a node, and where that has forwarded it. The node keeps waiting, so its client learns the
+    /// outcome.
+    private boolean cancel(String node, Question.OfRunning question, Duration timeout) {
+        var answer = askToCancel(node, question, timeout);
+        var target = answer.forwardedTo();
         // the request may still be on its way there, or its results on their way back
-        for (var attempt = 1; !target.isEmpty() && !cancel(target, id, timeout).found(); attempt++) {
+        for (var attempt = 1;
+                !target.isEmpty() && !askToCancel(target, question, timeout).found();
+                attempt++) {
             if (attempt == ATTEMPTS_MAX) {
                 throw new OverloadedException("the request is in transit to or from node " + target + ": try again");
             }
             LockSupport.parkNanos(PAUSE.toNanos());
-            target = cancel(node, id, timeout).forwardedTo();
+            target = askToCancel(node, question, timeout).forwardedTo();
         }
+        return answer.found();
     }
 
-    private Answer.Cancelled cancel(String node, String id, Duration timeout) {
-        return ask(node, new Question.Cancel(id), Answer.Cancelled.class, timeout);
+    private Answer.Cancelled askToCancel(String node, Question.OfRunning question, Duration timeout) {
+        return ask(node, question, Answer.Cancelled.class, timeout);
     }
 
     private boolean isMember(String node) {

@@ -3,38 +3,52 @@ package org.rqlite.store.request;
 
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 import org.rqlite.api.CommitUnknownException;
 import org.rqlite.api.DatabaseException;
+import org.rqlite.api.IdempotencyKey;
 import org.rqlite.api.LeaderNotFoundException;
 import org.rqlite.api.NotLeaderException;
 import org.rqlite.api.NotReadyException;
 import org.rqlite.api.Origin;
 import org.rqlite.api.OverloadedException;
 import org.rqlite.api.Peer;
+import org.rqlite.api.RefusedException;
 import org.rqlite.api.Request;
 import org.rqlite.api.ResultSink;
 import org.rqlite.api.Served;
+import org.rqlite.api.TransactionFailedException;
 import org.rqlite.store.peer.Outbound;
 import org.rqlite.store.peer.PeerClient;
 import org.rqlite.store.peer.PeerException;
+import org.rqlite.store.wait.Polling;
 
 /// Serves requests that need the leader: here if this node leads, else at the node that does. Any thread; blocks.
 ///
-/// A request that certainly did nothing yet may go to the next leader; one whose fate is unknown is never sent
-/// again unless it only reads (S9).
+/// A request that certainly did nothing yet may go to the next leader (S9). One whose fate is unknown is sent
+/// again only if it only reads or has a key, so a write that has none is forwarded under a key of this node (R2).
 public final class Forwarding {
-    /// The feature level from which nodes tell each other of origins, firm timeouts and running requests.
+    /// The feature level from which nodes tell each other of origins, firm timeouts, running requests, exact
+    /// requests and keys.
     static final int TRACKING_LEVEL = 4;
 
     private static final System.Logger LOG = System.getLogger(Forwarding.class.getName());
     private static final Duration GRACE = Duration.ofMillis(500); // so that the leader's own word on a timeout arrives
+    private static final Duration PAUSE = Duration.ofMillis(20);
+    private static final Duration LEVEL_WAIT = Duration.ofSeconds(2); // a new cluster takes a moment to raise it
     private static final Duration READ_MAX = Duration.ofHours(1); // a connection whose other end dies is noticed before
 
     private final LeaderSearch search;
     private final PeerClient client;
     private final ForwardCounters counters;
     private final IntSupplier featureLevel;
+    private final LongSupplier index;
+    private final NodeKeys keys = new NodeKeys();
 
     /// Serves requests of one node.
     ///
@@ -42,7 +56,14 @@ public final class Forwarding {
     /// @param client reaches the leader
     /// @param counters of what is forwarded
     /// @param featureLevel of the cluster
-    public Forwarding(LeaderSearch search, PeerClient client, ForwardCounters counters, IntSupplier featureLevel) {
+    /// @param index of the last entry that this node has applied, counted from 1
+    public Forwarding(
+            LeaderSearch search,
+            PeerClient client,
+            ForwardCounters counters,
+            IntSupplier featureLevel,
+            LongSupplier index) {
+        this.index = index;
         this.search = search;
         this.client = client;
         this.counters = counters;
@@ -70,41 +91,145 @@ public final class Forwarding {
     /// @param results takes the results
     /// @return with the leader's address if that is another node
     /// @throws LeaderNotFoundException if no leader was found in time; nothing was done
-    /// @throws CommitUnknownException if the leader went silent after it had got the request
+    /// @throws CommitUnknownException if the leader went silent after it had got the request, and no other could
+    ///     tell the outcome in time
     /// @throws DatabaseException as the leader said
     Served run(TrackedRequest tracked, boolean repeatable, Here here, ResultSink results) {
-        var start = System.nanoTime();
         var request = tracked.request();
-        var watched = new WatchedSink(results);
-        return search.run(
-                request.timeout(),
-                watched::isUsed,
-                () -> {
-                    tracked.requireNotCancelled();
-                    watched.from("");
-                    return here.run(less(request, start, request.firmTimeout(), request.origin()), watched);
-                },
-                leader -> {
-                    // set before the check: whoever cancels the request is either seen here or sees where it goes
-                    tracked.forwardedTo(leader.id());
-                    try {
-                        tracked.requireNotCancelled();
-                        return forward(leader, outbound(tracked, start, repeatable, leader), repeatable, watched);
-                    } finally {
-                        tracked.forwardedTo("");
-                    }
-                });
+        if (request.exact().isPresent() || (!repeatable && request.key().isPresent())) requireLevel(request.timeout());
+        var attempts = new Attempts(tracked, repeatable, here, new WatchedSink(results));
+        try {
+            return attempts.run();
+        } finally {
+            if (attempts.own != null) keys.give(attempts.own);
+        }
     }
 
-    /// The leader answers a long write after its timeout, so the wait goes on while this node follows that leader.
-    private Outbound outbound(TrackedRequest tracked, long startNanos, boolean repeatable, Peer leader) {
-        var given = tracked.request();
-        var tracking = featureLevel.getAsInt() >= TRACKING_LEVEL;
-        var request = tracking
-                ? less(given, startNanos, given.firmTimeout(), given.origin())
-                : less(given, startNanos, false, Origin.UNKNOWN);
-        var timeout = repeatable ? READ_MAX : request.timeout().plus(GRACE);
-        return new Outbound(request, tracking ? tracked.number() : 0, timeout, () -> search.follows(leader));
+    /// As [org.rqlite.api.Database#keyIndex].
+    OptionalLong keyIndex() {
+        return hasLevel() ? OptionalLong.of(index.getAsLong()) : OptionalLong.empty();
+    }
+
+    private boolean hasLevel() {
+        return featureLevel.getAsInt() >= TRACKING_LEVEL;
+    }
+
+    /// Returns if all members know keys and the exact form (R3).
+    ///
+    /// @throws DatabaseException if they do not
+    public void requireLevel(Duration timeout) {
+        if (hasLevel()) return;
+        var _ = search.run(timeout, () -> false, () -> true, _ -> true);
+        if (Polling.until(this::hasLevel, LEVEL_WAIT)) return;
+        throw new OverloadedException("/db/statements and Idempotency-Key are not available until all nodes of the"
+                + " cluster have this version: finish the upgrade; nothing was done");
+    }
+
+    /// The attempts to serve one request. Its caller's thread only.
+    private final class Attempts {
+        private final TrackedRequest tracked;
+        private final boolean repeatable;
+        private final Here here;
+        private final WatchedSink results;
+        private final long startNanos = System.nanoTime();
+        private Request request;
+        private @Nullable IdempotencyKey own; // the key that this node has given it
+        private boolean forwarded;
+        private @Nullable CommitUnknownException unknown; // of the first attempt that may have been carried out
+
+        Attempts(TrackedRequest tracked, boolean repeatable, Here here, WatchedSink results) {
+            this.tracked = tracked;
+            this.repeatable = repeatable;
+            this.here = here;
+            this.results = results;
+            request = tracked.request();
+        }
+
+        Served run() {
+            while (true) {
+                try {
+                    var served = search.run(left(), results::isUsed, this::runHere, this::runAt);
+                    return own == null ? served : new Served(served.raftIndex(), served.servedBy());
+                } catch (DatabaseException e) {
+                    if (isOutcome(e)) throw e;
+                    if (unknown == null && e instanceof CommitUnknownException first) unknown = first;
+                    if (!mayGoOn(e)) throw unknown == null ? e : unknown;
+                    LockSupport.parkNanos(PAUSE.toNanos());
+                }
+            }
+        }
+
+        /// Whether the fault tells what became of the request, and not only of one attempt.
+        private static boolean isOutcome(DatabaseException fault) {
+            return (fault instanceof CommitUnknownException known && known.isCarriedOut())
+                    || (fault instanceof TransactionFailedException && !fault.isStopped());
+        }
+
+        private boolean mayGoOn(DatabaseException fault) {
+            if (repeatable || !forwarded || request.key().isEmpty() || results.isUsed()) return false;
+            if (System.nanoTime() - startNanos >= request.timeout().toNanos() - PAUSE.toNanos()) return false;
+            if (Thread.currentThread().isInterrupted()) return false;
+            if (fault instanceof CommitUnknownException) return true;
+            if (own == null) return false; // the client can ask another node, which may find a leader sooner
+            if (unknown != null) return fault instanceof LeaderNotFoundException || fault instanceof NotReadyException;
+            if (!(fault instanceof RefusedException refusal)
+                    || refusal.expiredAt().isEmpty()) return false;
+            use(own.next(refusal.expiredAt().getAsLong())); // this node is far behind, and nothing has run
+            return true;
+        }
+
+        private void use(IdempotencyKey key) {
+            own = key;
+            request = request.with(key);
+        }
+
+        private Served runHere() {
+            tracked.requireNotCancelled();
+            results.from("");
+            return here.run(rest(true), results);
+        }
+
+        private Served runAt(Peer leader) {
+            var tracking = hasLevel();
+            if (tracking && !repeatable && request.key().isEmpty()) use(keys.take(index.getAsLong()));
+            forwarded = true;
+            // set before the check: whoever cancels the request is either seen here or sees where it goes
+            tracked.forwardedTo(leader.id());
+            try {
+                tracked.requireNotCancelled();
+                var rest = rest(tracking);
+                // the leader answers a long write after its timeout, so the wait goes on while this node follows it
+                var timeout = repeatable ? READ_MAX : rest.timeout().plus(GRACE);
+                var outbound =
+                        new Outbound(rest, tracking ? tracked.number() : 0, timeout, () -> search.follows(leader));
+                return forward(leader, outbound, repeatable, results);
+            } finally {
+                tracked.forwardedTo("");
+            }
+        }
+
+        private Duration left() {
+            return Duration.ofNanos(
+                    Math.max(1_000_000, request.timeout().toNanos() - (System.nanoTime() - startNanos)));
+        }
+
+        /// The request with the time that is left.
+        ///
+        /// @param tracking whether its receiver knows origins and firm timeouts
+        private Request rest(boolean tracking) {
+            return new Request(
+                    request.kind(),
+                    request.statements(),
+                    request.transaction(),
+                    request.read(),
+                    request.dbTimeout(),
+                    left(),
+                    request.qualified(),
+                    tracking && request.firmTimeout(),
+                    tracking ? request.origin() : Origin.UNKNOWN,
+                    request.exact(),
+                    tracking ? request.key() : Optional.empty());
+        }
     }
 
     private Served forward(Peer leader, Outbound outbound, boolean repeatable, WatchedSink results) {
@@ -133,19 +258,5 @@ public final class Forwarding {
     private static CommitUnknownException unknown(PeerException e) {
         return new CommitUnknownException(
                 "the leader did not answer, the request may have been carried out: " + e.getMessage());
-    }
-
-    private static Request less(Request request, long startNanos, boolean firmTimeout, Origin origin) {
-        var left = Math.max(1_000_000, request.timeout().toNanos() - (System.nanoTime() - startNanos));
-        return new Request(
-                request.kind(),
-                request.statements(),
-                request.transaction(),
-                request.read(),
-                request.dbTimeout(),
-                Duration.ofNanos(left),
-                request.qualified(),
-                firmTimeout,
-                origin);
     }
 }

@@ -7,14 +7,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.rqlite.api.CommitUnknownException;
+import org.rqlite.api.ConsistencyLevel;
 import org.rqlite.api.DatabaseException;
+import org.rqlite.api.Exact;
+import org.rqlite.api.IdempotencyKey;
 import org.rqlite.api.Request;
 import org.rqlite.api.RequestTooLargeException;
 import org.rqlite.api.ResultSink;
 import org.rqlite.api.Served;
 import org.rqlite.api.Statement;
+import org.rqlite.api.StatementResult;
 import org.rqlite.engine.log.EntryCodec;
+import org.rqlite.engine.log.LoggedKey;
 import org.rqlite.engine.log.LoggedRequest;
 import org.rqlite.engine.log.RequestResult;
 import org.rqlite.engine.sql.SqlStatement;
@@ -77,66 +83,79 @@ public final class LocalDatabase {
 
     /// Serves a read that was checked.
     Served read(Request request, ResultSink results, Cancellation cancellation) {
-        if (!levels.await(request.read())) return log(request, results, cancellation);
+        if (!levels.await(request.read())) {
+            return describes(request) ? readLong(request, results, cancellation) : log(request, results, cancellation);
+        }
         var begun = System.nanoTime();
         engine.query(request, results, cancellation);
         counters.read(request, System.nanoTime() - begun);
         return Served.LOCALLY;
     }
 
+    private static boolean describes(Request request) {
+        return request.exact().filter(Exact::describes).isPresent();
+    }
+
     /// Serves a request that was checked, through the log.
     Served log(Request request, ResultSink results, Cancellation cancellation) {
-        levels.requireReadyLeader();
-        room.check(request);
-        var begun = System.nanoTime();
         try {
-            var committed = proposer.propose(proposal(request, cancellation)).await();
-            counters.committed(System.nanoTime() - begun);
-            return handOver(committed, request, results);
+            return handOver(commit(request, request.statements(), cancellation), request, results);
         } catch (OutOfBudgetException e) {
             return outOfBudget(request, e.draft(), results, cancellation);
         }
     }
 
+    /// @param texts those of the request that go into the log
+    private Committed commit(Request request, List<Statement> texts, Cancellation cancellation) {
+        levels.requireReadyLeader();
+        room.check(request);
+        var begun = System.nanoTime();
+        var committed = proposer.propose(proposal(request, texts, cancellation)).await();
+        counters.committed(System.nanoTime() - begun);
+        return committed;
+    }
+
     /// Answers as if the request had used up its budget in the log: the texts before that one are carried out, unless
-    /// the request is a transaction.
+    /// the request is a transaction. Its key is used up in any case, so that no other attempt runs later.
     private Served outOfBudget(
             Request request, Draft.OutOfBudget draft, ResultSink results, Cancellation cancellation) {
         if (readsOnly(request)) return readLong(request, results, cancellation);
-        var texts = request.statements();
+        var texts = request.statements().subList(0, request.transaction() ? 0 : draft.text());
         var served = Served.LOCALLY;
-        if (request.transaction()) {
-            Results.handOver(new RequestResult.Answered(draft.before()), request.qualified(), results);
-        } else if (!draft.before().isEmpty()) {
-            served = log(with(request, texts.subList(0, draft.text())), results, cancellation);
+        try {
+            if (request.key().isPresent()
+                    || (!texts.isEmpty() && !draft.before().isEmpty())) {
+                var committed = commit(request, texts, cancellation);
+                if (!request.transaction() || !(committed.result() instanceof RequestResult.Answered))
+                    return handOver(committed, request, results);
+                served = Results.served(committed);
+            }
+        } catch (OutOfBudgetException e) {
+            return outOfBudget(request, e.draft(), results, cancellation);
         }
-        for (var text : texts.subList(draft.text(), request.transaction() ? draft.text() + 1 : texts.size())) {
-            if (text.sql().isEmpty()) continue;
-            var timeout = StepBudget.usedUp(engine.statements(List.of(text)).allMatch(SqlStatement::readOnly));
-            results.failed(timeout.code(), timeout.message());
-        }
+        Results.handOver(completed(draft.before(), request), request.qualified(), results);
         return served;
+    }
+
+    /// Adds the results of the texts that were kept out of the log because one of them used up its budget.
+    private List<StatementResult> completed(List<StatementResult> results, Request request) {
+        if (results.size() == request.statements().size()) return results;
+        var stops = request.transaction() || request.exact().isPresent();
+        if (stops && !results.isEmpty() && results.getLast() instanceof StatementResult.Failed) return results;
+        var rest = request.statements().stream()
+                .filter(text -> !text.sql().isEmpty())
+                .skip(results.size())
+                .limit(stops ? 1 : Long.MAX_VALUE)
+                .map(text -> StepBudget.usedUp(engine.statements(List.of(text)).allMatch(SqlStatement::readOnly)));
+        return Stream.<StatementResult>concat(results.stream(), rest).toList();
     }
 
     /// Serves a long read at level `strong` without holding up the writes of all nodes: only an empty request goes
     /// through the log, and a reader answers after it.
     private Served readLong(Request request, ResultSink results, Cancellation cancellation) {
-        var served = log(with(request, List.of()), results, cancellation);
+        var served = Results.served(commit(request, List.of(), cancellation));
         engine.query(request, results, cancellation);
         return served;
-    }
-
-    private static Request with(Request request, List<Statement> statements) {
-        return new Request(
-                request.kind(),
-                statements,
-                request.transaction(),
-                request.read(),
-                request.dbTimeout(),
-                request.timeout(),
-                request.qualified(),
-                request.firmTimeout(),
-                request.origin());
     }
 
     /// Serves requests of another node that came together, without waiting for them. Those that go through the log
@@ -173,9 +192,9 @@ public final class LocalDatabase {
                 startRead(forwarded);
                 yield Optional.empty();
             }
-            case STRONG -> Optional.of(proposal(forwarded));
-            // never forwarded by this release
-            case NONE, LINEARIZABLE, AUTO -> {
+            case STRONG, NONE, LINEARIZABLE, AUTO -> { // this release forwards only the first
+                if (request.read().level() == ConsistencyLevel.STRONG && !describes(request))
+                    yield Optional.of(proposal(forwarded));
                 onThread(() -> read(request, forwarded.results(), forwarded.cancellation()), forwarded);
                 yield Optional.empty();
             }
@@ -196,7 +215,7 @@ public final class LocalDatabase {
         levels.requireReadyLeader();
         var request = forwarded.request();
         var begun = System.nanoTime();
-        var proposal = proposal(request, forwarded.cancellation());
+        var proposal = proposal(request, request.statements(), forwarded.cancellation());
         var _ = proposal.outcome().whenComplete((committed, error) -> {
             if (error == null) counters.committed(System.nanoTime() - begun);
             if (error instanceof OutOfBudgetException spent)
@@ -213,14 +232,19 @@ public final class LocalDatabase {
     }
 
     private Served handOver(Committed committed, Request request, ResultSink results) {
+        var served = Results.served(committed);
+        var all = completed(Results.of(committed.result()), request);
+        if (served.answer() == Served.Answer.PARTIAL
+                && request.key().filter(IdempotencyKey::isOfNode).isPresent())
+            throw CommitUnknownException.carriedOut("its results were lost with the leader");
         try {
-            Results.handOver(committed.result(), request.qualified(), results);
+            Results.handOver(all, request.qualified(), results);
         } catch (RequestTooLargeException e) {
             if (readsOnly(request)) throw e;
             // that exception would tell the client that nothing was written
-            throw new CommitUnknownException("the write was carried out, but " + e.getMessage());
+            throw CommitUnknownException.carriedOut(String.valueOf(e.getMessage()));
         }
-        return new Served(committed.index() + 1); // rqlite counts from 1
+        return served;
     }
 
     private static void onThread(Supplier<Served> work, Forwarded forwarded) {
@@ -239,21 +263,23 @@ public final class LocalDatabase {
         return error instanceof CompletionException && error.getCause() != null ? error.getCause() : error;
     }
 
-    private Proposal proposal(Request request, Cancellation cancellation) {
+    private Proposal proposal(Request request, List<Statement> texts, Cancellation cancellation) {
+        var readsOnly = readsOnly(request);
         var logged = new LoggedRequest(
                 request.kind(),
-                request.statements(),
+                texts,
                 request.transaction(),
                 0, // time and seed: set when it gets its place in the log
                 0,
                 StepBudget.of(request.dbTimeout(), writeBudget),
-                Optional.empty());
+                request.key().filter(_ -> !readsOnly).map(key -> LoggedKey.of(key, request)),
+                request.exact());
         var encoded = EntryCodec.encode(logged);
         room.checkSize(encoded.size());
         var subject = new Proposal.Subject(
                 logged,
-                readsOnly(request),
-                engine.drafts().needed(request.statements()),
+                readsOnly,
+                engine.drafts().needed(texts),
                 request.dbTimeout(),
                 request.firmTimeout(),
                 cancellation);

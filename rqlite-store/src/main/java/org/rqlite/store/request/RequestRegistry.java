@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.rqlite.api.Request;
 import org.rqlite.api.RunningRequests.Listing;
 import org.rqlite.api.Served;
@@ -23,6 +24,8 @@ import org.rqlite.store.peer.RequestHandle;
 public final class RequestRegistry {
     /// The error of a request that an operator has cancelled.
     static final String BY_OPERATOR = "stopped: cancelled by an operator";
+
+    private static final String BY_CLIENT = "stopped: cancelled by its client";
 
     static final int LISTED_MAX = 100; // so many fit into one message between nodes
 
@@ -68,7 +71,8 @@ public final class RequestRegistry {
     public Answer answer(Question.OfRunning question) {
         return switch (question) {
             case Question.Running _ -> new Answer.Running(list());
-            case Question.Cancel(var id) -> cancel(id);
+            case Question.Cancel(var id) -> cancel(tracked -> tracked.id().equals(id), BY_OPERATOR);
+            case Question.CancelOwn(var key) -> cancel(tracked -> tracked.has(key), BY_CLIENT);
         };
     }
 
@@ -87,12 +91,12 @@ public final class RequestRegistry {
         return new Listing(nodeId(), all.size(), oldest);
     }
 
-    private Answer.Cancelled cancel(String id) {
+    private Answer.Cancelled cancel(Predicate<TrackedRequest> meant, String reason) {
         var answer = new Answer.Cancelled(false, "");
         // a read that was sent again can be here twice for a moment
         for (var tracked : requests.values()) {
-            if (!tracked.id().equals(id)) continue;
-            tracked.cancellation().cancel(BY_OPERATOR);
+            if (!meant.test(tracked)) continue;
+            tracked.cancellation().cancel(reason);
             answer = new Answer.Cancelled(true, tracked.forwardedTo()); // in this order: see Forwarding
         }
         return answer;

@@ -3,28 +3,49 @@ package org.rqlite.store.request;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import org.rqlite.api.Column;
+import org.rqlite.api.RefusedException;
 import org.rqlite.api.ResultSink;
 import org.rqlite.api.Row;
+import org.rqlite.api.Served;
 import org.rqlite.api.StatementResult;
 import org.rqlite.api.TransactionFailedException;
 import org.rqlite.api.Value;
 import org.rqlite.engine.log.RequestResult;
+import org.rqlite.store.propose.Committed;
 
 /// Hands the results of a logged request to its caller.
-final class Results {
+public final class Results {
     private static final int BRIEF_RESULTS = 32;
     private static final int BRIEF_TEXT = 500;
 
     private Results() {}
 
-    /// @param qualified whether columns of tables are named `table.column`
+    /// The results of a request, whether it has run now or before.
+    ///
     /// @throws TransactionFailedException if the request failed as a whole
-    static void handOver(RequestResult result, boolean qualified, ResultSink sink) {
-        switch (result) {
-            case RequestResult.Answered(var results) -> results.forEach(each -> handOver(each, qualified, sink));
+    /// @throws RefusedException if its key kept it from running
+    public static List<StatementResult> of(RequestResult result) {
+        return switch (result) {
+            case RequestResult.Answered(var results) -> results;
             case RequestResult.Failed(var message) -> throw new TransactionFailedException(message);
-        }
+            case RequestResult.Repeated repeated -> of(repeated.first());
+            case RequestResult.KeyExpired(var index) -> throw RefusedException.keyExpired(index);
+            case RequestResult.KeyReused _ -> throw RefusedException.keyReused();
+        };
+    }
+
+    /// What is to be said besides the results.
+    public static Served served(Committed committed) {
+        if (!(committed.result() instanceof RequestResult.Repeated(var index, var _, var partial)))
+            return new Served(committed.index() + 1); // rqlite counts from 1
+        return new Served(index, Optional.empty(), partial ? Served.Answer.PARTIAL : Served.Answer.REPEATED);
+    }
+
+    /// @param qualified whether columns of tables are named `table.column`
+    static void handOver(List<StatementResult> results, boolean qualified, ResultSink sink) {
+        for (var each : results) handOver(each, qualified, sink);
     }
 
     /// Whether a request's results are a few lines, quick to hand over.
@@ -33,6 +54,7 @@ final class Results {
             case RequestResult.Answered(var results) ->
                 results.size() <= BRIEF_RESULTS && results.stream().allMatch(Results::isBrief);
             case RequestResult.Failed(var message) -> message.length() <= BRIEF_TEXT;
+            case RequestResult.Repeated _, RequestResult.KeyExpired _, RequestResult.KeyReused _ -> false;
         };
     }
 
@@ -40,7 +62,7 @@ final class Results {
         return switch (result) {
             case StatementResult.Executed _ -> true;
             case StatementResult.Failed failed -> failed.message().length() <= BRIEF_TEXT;
-            case StatementResult.Selected _ -> false;
+            case StatementResult.Selected selected -> selected.columns().isEmpty();
         };
     }
 
@@ -49,9 +71,10 @@ final class Results {
             case StatementResult.Executed(var lastInsertId, var rowsAffected, var elapsedNanos) ->
                 sink.executed(lastInsertId, rowsAffected, elapsedNanos);
             case StatementResult.Failed(var code, var message) -> sink.failed(code, message);
-            case StatementResult.Selected(var columns, var rows, var elapsedNanos) -> {
+            case StatementResult.Selected(var columns, var rows, var elapsedNanos, var changes) -> {
                 sink.columns(qualified ? columns.stream().map(Column::qualified).toList() : columns);
                 for (var row : rows) sink.row(new Values(row));
+                changes.ifPresent(sink::changed);
                 sink.rowsEnd(elapsedNanos);
             }
         }

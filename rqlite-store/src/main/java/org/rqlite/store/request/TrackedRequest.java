@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.rqlite.api.IdempotencyKey;
 import org.rqlite.api.Origin;
 import org.rqlite.api.RefusedException;
 import org.rqlite.api.Request;
@@ -46,6 +47,15 @@ final class TrackedRequest {
     String id() {
         var start = receiver.member().incarnation().hashCode() + (int) receiver.starts();
         return receiver.member().id() + "-" + HexFormat.of().toHexDigits(start) + "-" + number;
+    }
+
+    /// Whether its key has the same user, name and number.
+    boolean has(IdempotencyKey key) {
+        return request.key()
+                .filter(own -> own.number() == key.number()
+                        && own.name().equals(key.name())
+                        && own.user().equals(key.user()))
+                .isPresent();
     }
 
     long number() {

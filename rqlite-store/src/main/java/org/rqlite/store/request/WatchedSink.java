@@ -2,6 +2,7 @@
 package org.rqlite.store.request;
 
 import java.util.List;
+import org.rqlite.api.Changes;
 import org.rqlite.api.Column;
 import org.rqlite.api.ResultSink;
 import org.rqlite.api.Row;
@@ -54,6 +55,11 @@ final class WatchedSink implements ResultSink {
     @Override
     public void row(Row row) {
         sink.row(row);
+    }
+
+    @Override
+    public void changed(Changes changes) {
+        sink.changed(changes);
     }
 
     @Override

@@ -56,7 +56,8 @@ record LocalParts(
         var database = new LocalDatabase(raft.proposer(), engine, levels, rules, budget, consensus.counters());
         var proposer = raft.proposer();
         DraftLoop.start(
-                proposer, new DraftLoop.Parts(engine.drafts(), rules, raft::isReadyLeader, budget, around.halt()));
+                proposer,
+                new DraftLoop.Parts(engine.drafts(), raft.keys(), rules, raft::isReadyLeader, budget, around.halt()));
         raft.watch(() -> {
             if (raft.commitIndex() > raft.applied().at().index()) proposer.applying(System.nanoTime());
         });

@@ -165,7 +165,7 @@ final class PeerRequestHandler implements PeerHandler {
         counters.askedForLoad();
         var loads = opened().local().loads();
         loads.requireLeader(); // before a large file is taken in vain
-        return loads.with(database, loads::load);
+        return loads.with(database, file -> loads.load(file, database));
     }
 
     @Override

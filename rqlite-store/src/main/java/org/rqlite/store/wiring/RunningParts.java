@@ -84,12 +84,13 @@ record RunningParts(
         var slowLog = new SlowLog(config.slowThreshold());
         var registry = new RequestRegistry(self.greeting(), slowLog);
         var running = new ClusterRequests(registry, local.leadership(), book::addressOf, client, level);
-        var forwarding = new Forwarding(search, client, forwards, level);
+        var forwarding = new Forwarding(
+                search, client, forwards, level, () -> raft.applied().at().index() + 1);
         var database = new ClusterDatabase(local.database(), local.levels(), forwarding, registry);
         var backups = new BackupForwarding(local.backups(), search, client, forwards);
         var loads = new ClusterLoads(
                 local.loads(),
-                new LoadForwarding(search, client, forwards),
+                new LoadForwarding(search, client, forwards, forwarding::requireLevel),
                 database,
                 () -> raft.applied().record().map(ReplicatedRecord::connection));
         var version = config.identity().version();

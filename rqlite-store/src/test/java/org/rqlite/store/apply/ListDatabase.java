@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.rqlite.api.Bytes;
 import org.rqlite.api.StatementResult;
 import org.rqlite.engine.log.ConnectionState;
 import org.rqlite.engine.log.Entry;
@@ -33,7 +34,11 @@ public final class ListDatabase implements AppliedDatabase {
     volatile String failingStatement; // of the last request of a group, if it is broken
     private volatile Optional<Applying> applying = Optional.empty();
 
-    public record Snapshot(TermIndex at, ReplicatedRecord record, List<LoggedRequest> requests) {}
+    public record Snapshot(TermIndex at, ReplicatedRecord record, List<LoggedRequest> requests, Bytes keys) {
+        public Snapshot(TermIndex at, ReplicatedRecord record, List<LoggedRequest> requests) {
+            this(at, record, requests, Bytes.EMPTY);
+        }
+    }
 
     /// What a restart finds.
     public ListDatabase restarted() {
@@ -44,7 +49,11 @@ public final class ListDatabase implements AppliedDatabase {
     }
 
     public Applied recovered() {
-        return new Applied(snapshot.at(), java.util.Optional.ofNullable(snapshot.record()), java.time.Instant.EPOCH);
+        return new Applied(
+                snapshot.at(),
+                java.util.Optional.ofNullable(snapshot.record()),
+                java.time.Instant.EPOCH,
+                snapshot.keys());
     }
 
     @Override
@@ -74,9 +83,9 @@ public final class ListDatabase implements AppliedDatabase {
     }
 
     @Override
-    public boolean snapshot(TermIndex at, ReplicatedRecord record) {
+    public boolean snapshot(Applied state) {
         if (busy) return false;
-        snapshot = new Snapshot(at, record, List.copyOf(requests));
+        snapshot = new Snapshot(state.at(), state.record().orElseThrow(), List.copyOf(requests), state.keys());
         return true;
     }
 
@@ -91,12 +100,12 @@ public final class ListDatabase implements AppliedDatabase {
 
     /// Each line of the file is a request; one that begins with "bad" is no database.
     @Override
-    public Optional<String> load(Path file, Entry.Load load, TermIndex at, ReplicatedRecord record) throws IOException {
+    public Optional<String> load(Path file, Entry.Load load, Applied state) throws IOException {
         var lines = Files.readAllLines(file);
         if (lines.getFirst().startsWith("bad")) return Optional.of("bad file");
         requests.clear();
         lines.forEach(line -> requests.add(Requests.insert(line)));
-        snapshot = new Snapshot(at, record, List.copyOf(requests));
+        snapshot = new Snapshot(state.at(), state.record().orElseThrow(), List.copyOf(requests), state.keys());
         return Optional.empty();
     }
 

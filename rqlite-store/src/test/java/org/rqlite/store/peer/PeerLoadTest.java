@@ -44,7 +44,7 @@ class PeerLoadTest {
                 return new Served(77);
             };
 
-            assertThat(client.load(node.address(), file)).isEqualTo(new Served(77));
+            assertThat(client.load(node.address(), file, Optional.empty())).isEqualTo(new Served(77));
         }
         assertThat(arrived.toByteArray()).isEqualTo(bytes);
     }
@@ -58,14 +58,14 @@ class PeerLoadTest {
                 database.copyTo((_, _, _) -> {});
                 throw new InvalidDatabaseException("cut off");
             };
-            assertThatThrownBy(() -> client.load(node.address(), file))
+            assertThatThrownBy(() -> client.load(node.address(), file, Optional.empty()))
                     .isInstanceOf(InvalidDatabaseException.class)
                     .hasMessage("invalid SQLite data: cut off");
 
             node.loads = _ -> {
                 throw new OverloadedException("another database is being loaded");
             };
-            assertThatThrownBy(() -> client.load(node.address(), file))
+            assertThatThrownBy(() -> client.load(node.address(), file, Optional.empty()))
                     .isInstanceOf(OverloadedException.class)
                     .hasMessage("another database is being loaded");
         }
@@ -98,7 +98,7 @@ class PeerLoadTest {
                 go.countDown();
             });
 
-            assertThatThrownBy(() -> client.load(node.address(), file))
+            assertThatThrownBy(() -> client.load(node.address(), file, Optional.empty()))
                     .isInstanceOfSatisfying(
                             PeerException.class, e -> assertThat(e.kind()).isNotEqualTo(Kind.UNKNOWN_FATE));
             closer.join();
@@ -125,7 +125,7 @@ class PeerLoadTest {
                 node.close();
             });
 
-            assertThatFails(() -> client.load(node.address(), file), Kind.UNKNOWN_FATE);
+            assertThatFails(() -> client.load(node.address(), file, Optional.empty()), Kind.UNKNOWN_FATE);
             go.countDown();
             closer.join();
         }
@@ -136,7 +136,7 @@ class PeerLoadTest {
         var file = Files.write(folder.resolve("file"), new byte[1000]);
         try (var node = PeerNode.start();
                 var client = PeerNode.client(Optional.of(PeerNode.OTHER))) {
-            assertThatFails(() -> client.load(node.address(), file), Kind.OTHER_CLUSTER);
+            assertThatFails(() -> client.load(node.address(), file, Optional.empty()), Kind.OTHER_CLUSTER);
         }
     }
 
@@ -144,7 +144,7 @@ class PeerLoadTest {
     void nobodyThereIsUnreachable() throws IOException {
         var file = Files.write(folder.resolve("file"), new byte[1000]);
         try (var client = PeerNode.client()) {
-            assertThatFails(() -> client.load("127.0.0.1:" + Ports.free(), file), Kind.UNREACHABLE);
+            assertThatFails(() -> client.load("127.0.0.1:" + Ports.free(), file, Optional.empty()), Kind.UNREACHABLE);
         }
     }
 

@@ -1,0 +1,155 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.rqlite.http.params;
+
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.LongConsumer;
+import org.rqlite.api.Bytes;
+import org.rqlite.api.Exact;
+import org.rqlite.api.Parameter;
+import org.rqlite.api.Statement;
+import org.rqlite.api.Value;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+
+/// What a client posts to `/db/statements`. No value is taken for another kind than it is written as, and no member is
+/// ignored.
+///
+/// @param statements none of them with an empty text
+/// @param exact the settings
+/// @param readOnly whether a statement that writes must fail
+public record ExactBody(List<Statement> statements, Exact exact, boolean readOnly) {
+    private static final String EXAMPLE = "{\"statements\":[{\"sql\":\"SELECT ?\",\"args\":[1]}]}";
+    private static final String BLOB = "a blob must be written as {\"blob\":\"BASE64\"}";
+    private static final int SHOWN_MAX = 64;
+
+    /// Parses a body.
+    ///
+    /// @param body in any [org.rqlite.api.TextEncoding]
+    /// @param memory told of bytes of heap as they are needed, may throw to refuse them
+    /// @return what it says
+    /// @throws RequestFault if it is malformed
+    public static ExactBody parse(byte[] body, LongConsumer memory) {
+        return JsonBody.read(body, memory, ExactBody::read);
+    }
+
+    private static ExactBody read(JsonBody body) {
+        if (body.next() != JsonToken.START_OBJECT)
+            throw new RequestFault("the body must be an object such as " + EXAMPLE);
+        var seen = new HashSet<String>();
+        var statements = List.<Statement>of();
+        var lastInsertId = 0L;
+        var rowsMax = 0L;
+        var mode = "write";
+        while (body.next() != JsonToken.END_OBJECT) {
+            switch (name(body, seen)) {
+                case "statements" -> statements = statements(body);
+                case "last_insert_id" -> lastInsertId = integer(body, Long.MIN_VALUE, Long.MAX_VALUE - 1);
+                case "max_rows" -> rowsMax = integer(body, 0, Long.MAX_VALUE);
+                case "mode" -> mode = string(body);
+                default -> throw unknown(body, "statements, last_insert_id, max_rows and mode");
+            }
+        }
+        if (body.json().nextToken() != null) throw new RequestFault("the body goes on after its object");
+        if (!seen.contains("statements")) throw new RequestFault("\"statements\" is missing, as in " + EXAMPLE);
+        if (!Set.of("write", "read", "describe").contains(mode))
+            throw new RequestFault("\"mode\" must be write, read or describe");
+        return new ExactBody(
+                statements, new Exact(lastInsertId, rowsMax, mode.equals("describe")), !mode.equals("write"));
+    }
+
+    private static List<Statement> statements(JsonBody body) {
+        if (body.next() != JsonToken.START_ARRAY) throw new RequestFault("\"statements\" must be an array");
+        var statements = new ArrayList<Statement>();
+        for (var token = body.next(); token != JsonToken.END_ARRAY; token = body.next()) {
+            if (token != JsonToken.START_OBJECT)
+                throw new RequestFault("each statement must be an object, as in " + EXAMPLE);
+            body.memory().accept(JsonBody.STATEMENT_BYTES);
+            statements.add(statement(body));
+        }
+        return statements;
+    }
+
+    private static Statement statement(JsonBody body) {
+        var seen = new HashSet<String>();
+        var sql = "";
+        var parameters = new ArrayList<Parameter>();
+        while (body.next() != JsonToken.END_OBJECT) {
+            switch (name(body, seen)) {
+                case "sql" -> sql = string(body);
+                case "args" -> {
+                    if (body.next() != JsonToken.START_ARRAY) throw new RequestFault("\"args\" must be an array");
+                    for (var token = body.next(); token != JsonToken.END_ARRAY; token = body.next()) {
+                        body.memory().accept(JsonBody.PARAMETER_BYTES);
+                        parameters.add(Parameter.positional(value(body, token)));
+                    }
+                }
+                default -> throw unknown(body, "sql and args");
+            }
+        }
+        if (!seen.contains("sql")) throw new RequestFault("a statement has no \"sql\"");
+        return new Statement(sql.isEmpty() ? " " : sql, parameters); // an empty text would have no result
+    }
+
+    private static Value value(JsonBody body, JsonToken token) {
+        return switch (token) {
+            case VALUE_NULL -> Value.NULL;
+            case VALUE_NUMBER_INT -> {
+                if (isTooLarge(body))
+                    throw new RequestFault("an integer must fit into 64 bits: write a real with a point");
+                yield new Value.Int(body.json().getLongValue());
+            }
+            case VALUE_NUMBER_FLOAT ->
+                new Value.Real(Double.parseDouble(body.json().getString()));
+            case VALUE_STRING -> new Value.Text(body.text());
+            case START_OBJECT -> blob(body);
+            default -> throw new RequestFault("an argument must be null, a number, a string or {\"blob\":\"BASE64\"}");
+        };
+    }
+
+    private static Value blob(JsonBody body) {
+        if (body.next() != JsonToken.PROPERTY_NAME || !body.json().currentName().equals("blob"))
+            throw new RequestFault(BLOB);
+        var text = string(body);
+        if (body.next() != JsonToken.END_OBJECT) throw new RequestFault(BLOB);
+        try {
+            return new Value.Blob(Bytes.copyOf(Base64.getDecoder().decode(text)));
+        } catch (IllegalArgumentException _) {
+            throw new RequestFault(BLOB);
+        }
+    }
+
+    private static String name(JsonBody body, Set<String> seen) {
+        var name = body.json().currentName();
+        if (!seen.add(name)) throw new RequestFault("\"" + name + "\" is given twice");
+        return name;
+    }
+
+    private static String string(JsonBody body) {
+        var name = body.json().currentName();
+        if (body.next() != JsonToken.VALUE_STRING) throw new RequestFault("\"" + name + "\" must be a string");
+        return body.text();
+    }
+
+    private static long integer(JsonBody body, long min, long max) {
+        var name = body.json().currentName();
+        if (body.next() == JsonToken.VALUE_NUMBER_INT && !isTooLarge(body)) {
+            var value = body.json().getLongValue();
+            if (min <= value && value <= max) return value;
+        }
+        throw new RequestFault("\"" + name + "\" must be an integer from " + min + " to " + max);
+    }
+
+    private static boolean isTooLarge(JsonBody body) {
+        return body.json().getNumberType() == JsonParser.NumberType.BIG_INTEGER;
+    }
+
+    private static RequestFault unknown(JsonBody body, String known) {
+        var name = body.json().currentName();
+        var shown = name.substring(0, Math.min(name.length(), SHOWN_MAX)).replaceAll("[^ -~]", "?");
+        return new RequestFault("unknown member \"" + shown + "\": the known ones are " + known);
+    }
+}
