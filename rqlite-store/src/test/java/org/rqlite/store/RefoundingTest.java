@@ -52,6 +52,16 @@ class RefoundingTest {
     }
 
     @Test
+    void theOnlyMemberKeepsItsIdIfNodeJsonIsDamaged() throws IOException {
+        var data = withNode("CREATE TABLE old(x)");
+        Files.writeString(data.resolve("node.json"), "{");
+
+        var done = refound(data, new PickedFile(DatabaseFiles.ofRows(folder.resolve("backup.sqlite"), 3)));
+
+        assertThat(done.nodeId()).isEqualTo("n1");
+    }
+
+    @Test
     void takesTheFoldersOwnFileWithTheWalThatACrashLeft() throws IOException {
         Path data;
         try (var node = TestNode.started(folder.resolve("running"))) {

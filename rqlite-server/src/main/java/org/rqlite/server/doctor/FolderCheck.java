@@ -71,7 +71,8 @@ record FolderCheck(CommandLine line, PeerSecurity security) implements Check {
                 findings.add(Finding.error(
                         name(),
                         "it belongs to node " + node.nodeId() + ", but -node-id is " + wanted,
-                        "start with -node-id " + node.nodeId() + ", or give the new node an empty data directory"));
+                        "start with -node-id " + node.nodeId()
+                                + ", or give a new node a directory of its own and keep this one"));
             }
         });
         start(folder, state, findings);

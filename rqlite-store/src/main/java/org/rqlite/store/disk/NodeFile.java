@@ -50,7 +50,7 @@ public record NodeFile(String nodeId, UUID incarnation, long starts, Optional<UU
         if (found.isPresent() && !found.get().nodeId.equals(nodeId)) {
             throw new DataFolderException(
                     ("-node-id %s is not the id of the data directory %s, which belongs to node %s:"
-                                    + " start with -node-id %s, or give the new node an empty data directory")
+                                    + " start with -node-id %s, or give a new node a directory of its own and keep this one")
                             .formatted(nodeId, dataFolder, found.get().nodeId, found.get().nodeId));
         }
         return count(dataFolder, found, nodeId, random);

@@ -18,11 +18,11 @@ import org.rqlite.engine.log.ReplicatedRecord;
 import org.rqlite.engine.sqlite.BrokenDatabaseException;
 import org.rqlite.store.StoreConfig;
 import org.rqlite.store.StoreException;
+import org.rqlite.store.damage.KnownCluster;
 import org.rqlite.store.disk.DataFolderException;
 import org.rqlite.store.disk.DatabaseFolder;
 import org.rqlite.store.disk.FolderExchange;
 import org.rqlite.store.disk.FolderLock;
-import org.rqlite.store.disk.NodeFile;
 import org.rqlite.store.wiring.Store;
 
 /// Makes a data folder the only node of a new cluster that begins with a given database: the way on when a database is
@@ -125,11 +125,15 @@ public record Refounding(Path dataFolder, Optional<String> nodeId, boolean forei
         }
     }
 
+    /// The id in `node.json`; if that file is lost or damaged, the id of the cluster's only member.
     private Optional<String> formerId() {
         try {
-            return NodeFile.read(dataFolder).map(NodeFile::nodeId);
-        } catch (DataFolderException _) { // damaged: one more reason to be here
-            return Optional.empty();
+            var known = KnownCluster.read(dataFolder, "", "");
+            if (!known.nodeId().isEmpty()) return Optional.of(known.nodeId());
+            return known.record()
+                    .map(ReplicatedRecord::members)
+                    .filter(members -> members.size() == 1)
+                    .map(members -> members.getFirst().id());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

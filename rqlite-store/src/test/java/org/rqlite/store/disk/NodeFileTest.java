@@ -67,7 +67,7 @@ class NodeFileTest {
                 .isInstanceOf(DataFolderException.class)
                 .hasMessage(
                         "-node-id n2 is not the id of the data directory %s, which belongs to node n1:"
-                                + " start with -node-id n1, or give the new node an empty data directory",
+                                + " start with -node-id n1, or give a new node a directory of its own and keep this one",
                         folder);
         assertThat(NodeFile.read(folder)).map(NodeFile::starts).contains(1L);
     }
