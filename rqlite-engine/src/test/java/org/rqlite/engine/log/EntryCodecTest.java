@@ -49,6 +49,14 @@ class EntryCodecTest {
     }
 
     @Test
+    void theTextThatVersionOneReservedInARequestIsPassedOver() throws IOException {
+        var withText = golden().get("batch").replace("068087a70e", "0e8087a70e056b65792d31");
+
+        assertThat(decode(HexFormat.of().parseHex(withText)))
+                .isEqualTo(entries().get("batch"));
+    }
+
+    @Test
     void s5EntryOfALaterVersionNamesTheVersionNeeded() {
         var bytes = EntryCodec.encode(new Entry.Abort(ID));
         bytes[0] = 7;
@@ -63,11 +71,11 @@ class EntryCodecTest {
     @Test
     void s5RecordOfALaterVersionNamesTheVersionNeeded() {
         var bytes = RecordCodec.encode(record());
-        bytes[0] = 4;
+        bytes[0] = 5;
 
         assertThatThrownBy(() -> RecordCodec.decode(bytes))
                 .isInstanceOf(UnknownEntryException.class)
-                .hasMessage("record of version 4 needs a later release, this one knows version 3");
+                .hasMessage("record of version 5 needs a later release, this one knows version 4");
     }
 
     @Test
@@ -113,7 +121,7 @@ class EntryCodecTest {
                         Parameter.positional(new Value.Blob(Bytes.copyOf(new byte[] {1, 0, -1}))),
                         new Parameter("n", new Value.Int(Long.MIN_VALUE))));
         var entries = new LinkedHashMap<String, Entry>();
-        entries.put("batch", new Entry.Batch(List.of(request(List.of(every), Optional.of("key-1")))));
+        entries.put("batch", new Entry.Batch(List.of(request(List.of(every), Optional.empty()))));
         entries.put(
                 "batch-of-two",
                 new Entry.Batch(List.of(
@@ -130,7 +138,7 @@ class EntryCodecTest {
         return entries;
     }
 
-    private static LoggedRequest request(List<Statement> statements, Optional<String> key) {
+    private static LoggedRequest request(List<Statement> statements, Optional<LoggedKey> key) {
         return new LoggedRequest(
                 Request.Kind.REQUEST, statements, true, 1_700_000_000_000L, 0x1122334455667788L, 30_000_000, key);
     }

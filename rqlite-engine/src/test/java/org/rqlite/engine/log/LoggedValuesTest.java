@@ -33,15 +33,6 @@ class LoggedValuesTest {
                 .withMessage("step budget must be positive: " + budget);
     }
 
-    @Test
-    void anIdempotencyKeyHasItsBound() {
-        assertThat(request(List.of(), 1, Optional.of("k".repeat(128))).idempotencyKey())
-                .isPresent();
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> request(List.of(), 1, Optional.of("k".repeat(129))))
-                .withMessage("idempotency key too long: 129");
-    }
-
     @ParameterizedTest
     @CsvSource({"-1, 1", "1, 1", "2, 1", "0, 0", "5, -1"})
     void s8AChunkIsOneOfItsNumber(int number, int of) {
@@ -114,7 +105,7 @@ class LoggedValuesTest {
         assertThat(EntryCodec.batch(encoded)).isEqualTo(EntryCodec.encode(new Entry.Batch(requests)));
     }
 
-    private static LoggedRequest request(List<Statement> statements, long budget, Optional<String> key) {
+    private static LoggedRequest request(List<Statement> statements, long budget, Optional<LoggedKey> key) {
         return new LoggedRequest(Request.Kind.EXECUTE, statements, false, 0, 0, budget, key);
     }
 }

@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.rqlite.api.Bytes;
+import org.rqlite.api.Exact;
 import org.rqlite.api.Parameter;
 import org.rqlite.api.Request;
 import org.rqlite.api.Statement;
@@ -34,7 +35,7 @@ final class RandomEntries {
             }
             case 4 -> new Entry.MemberRemoved(member().id(), uuid());
             case 5 -> new Entry.LevelRaised(random.nextInt(1, 1000));
-            case 6 -> new Entry.Load(uuid(), random.nextLong(1L << 40), random.nextLong());
+            case 6 -> new Entry.Load(uuid(), random.nextLong(1L << 40), random.nextLong(), key());
             case 7 -> new Entry.Check(position());
             case 8 -> new Entry.ForeignKeysSet(random.nextBoolean());
             case 9 -> new Entry.RestoreEnded(random.nextBoolean());
@@ -61,7 +62,14 @@ final class RandomEntries {
                 random.nextLong(),
                 random.nextLong(),
                 1 + (random.nextLong() >>> random.nextInt(2, 63)),
-                random.nextInt(4) == 0 ? Optional.of(text(40)) : Optional.empty());
+                key(),
+                Optional.of(new Exact(random.nextLong(), random.nextInt(1000), false))
+                        .filter(_ -> random.nextBoolean()));
+    }
+
+    private Optional<LoggedKey> key() {
+        return Optional.of(new LoggedKey(uuid(), random.nextLong(1, 1L << 62), random.nextInt(1000), random.nextLong()))
+                .filter(_ -> random.nextBoolean());
     }
 
     ReplicatedRecord record() {

@@ -192,6 +192,7 @@ final class TestEngine implements AutoCloseable {
             case RequestResult.Answered(var results) ->
                 results.stream().map(TestEngine::timeless).toList();
             case RequestResult.Failed(var message) -> List.of(new Failed(-1, message));
+            default -> throw new AssertionError("the engine knows no keys: " + result);
         };
     }
 

@@ -131,7 +131,7 @@ final class DataEndpoint {
                 kind,
                 statements,
                 parameters.has("transaction"),
-                parameters.readPolicy(kind),
+                parameters.readPolicy(exact.isPresent() ? Request.Kind.QUERY : kind),
                 parameters.dbTimeout(),
                 parameters.timeout(),
                 kind != Request.Kind.EXECUTE && exact.isEmpty() && parameters.has(QUALIFIED),

@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.rqlite.api.CommitUnknownException;
 import org.rqlite.api.LeaderNotFoundException;
 import org.rqlite.api.NotLeaderException;
 import org.rqlite.api.NotReadyException;
+import org.rqlite.api.RefusedException;
 import org.rqlite.api.Request;
 import org.rqlite.api.RequestTooLargeException;
 import org.rqlite.api.TransactionFailedException;
@@ -153,6 +155,34 @@ class DeliveryTest {
             assertThat(Queues.outcome(broken))
                     .isEqualTo(new Outcome.GivenUp("internal error, the write may have been carried out"));
             assertThat(Queues.outcome(next)).isEqualTo(APPLIED);
+        }
+    }
+
+    @Test
+    void r2ABatchOfUnknownFateIsSentAgainUnderTheSameKey() throws InterruptedException {
+        try (var queues = new Queues(Queues.BOUNDS)) {
+            queues.database.keyIndex = OptionalLong.of(7);
+            queues.database.fails(
+                    RefusedException.keyExpired(9), new CommitUnknownException("lost"), new LeaderNotFoundException());
+
+            assertThat(Queues.outcome(queues.put("a"))).isEqualTo(new Outcome.Applied());
+
+            var keys = queues.database.requests.stream()
+                    .map(request -> request.key().orElseThrow())
+                    .toList();
+            var second = keys.getFirst().next(7);
+            assertThat(keys).containsExactly(keys.getFirst(), second, second, second);
+        }
+    }
+
+    @Test
+    void aKeyThatExpiresAfterAnUnknownFateGivesTheBatchUp() throws InterruptedException {
+        try (var queues = new Queues(Queues.BOUNDS)) {
+            queues.database.keyIndex = OptionalLong.of(7);
+            queues.database.fails(new CommitUnknownException("lost"), RefusedException.keyExpired(9));
+
+            assertThat(Queues.outcome(queues.put("a"))).isEqualTo(new Outcome.GivenUp("lost"));
+            assertThat(queues.database.written).isEmpty();
         }
     }
 }

@@ -4,6 +4,7 @@ package org.rqlite.http.queue;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -30,6 +31,7 @@ final class ListedDatabase implements Database {
     /// Requests that have come to the door.
     final AtomicInteger arrived = new AtomicInteger();
 
+    volatile OptionalLong keyIndex = OptionalLong.empty();
     private final Deque<RuntimeException> faults = new ArrayDeque<>();
     private final Semaphore door = new Semaphore(1);
 
@@ -61,6 +63,11 @@ final class ListedDatabase implements Database {
         } finally {
             door.release();
         }
+    }
+
+    @Override
+    public OptionalLong keyIndex() {
+        return keyIndex;
     }
 
     private synchronized Served write(Request request, ResultSink results) {

@@ -5,17 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.rqlite.it.Distribution;
 import org.rqlite.it.TestNode;
+import org.rqlite.testkit.Eventually;
 import org.rqlite.testkit.Tier;
 
 /// Three nodes of an earlier build get this one, one after the other, while clients write and read through all of them.
 class RollingUpgradeIT {
     private static final int CLIENTS = 8;
+    private static final String EXACT = "{\"statements\":[{\"sql\":\"CREATE TABLE IF NOT EXISTS exact(a)\"}]}";
 
     @TempDir
     Path scratch;
@@ -45,6 +48,11 @@ class RollingUpgradeIT {
                     assertThat(client.told("GET /db/query?timeout=20s&q=SELECT+1", ""))
                             .startsWith("200")
                             .doesNotContain("error");
+                    if (node.number() == 1) { // R3
+                        assertThat(client.told("POST /db/statements", EXACT))
+                                .startsWith("503")
+                                .contains("until all nodes");
+                    }
                     if (node.number() == 1 && commit.equals("c8c3c4a")) {
                         // the others do not know the entry, so it must not be proposed
                         assertThat(client.ask(client.post("/debug/verify", "")))
@@ -54,6 +62,10 @@ class RollingUpgradeIT {
                 }
                 workload.end();
             }
+            Eventually.passes(
+                    Duration.ofSeconds(60),
+                    () -> assertThat(cluster.node(1).client().told("POST /db/statements", EXACT))
+                            .startsWith("200"));
             var _ = cluster.checkSameEverywhere();
             cluster.checkVerified();
         }

@@ -48,7 +48,8 @@ class OpenApiIT {
     /// @param body empty for none
     /// @param example which of the operation's is sent in its place; empty for none
     /// @param type of the body; empty for none
-    private record Sent(int status, String query, String body, String example, String type) {
+    /// @param key the `Idempotency-Key`; empty for none
+    private record Sent(int status, String query, String body, String example, String type, String key) {
         static Sent of(Map<String, Object> facts) {
             var body = facts.get("body");
             var text = switch (body) {
@@ -62,7 +63,8 @@ class OpenApiIT {
                     String.valueOf(facts.getOrDefault("query", "")),
                     text,
                     String.valueOf(facts.getOrDefault("example", "")),
-                    String.valueOf(type));
+                    String.valueOf(type),
+                    String.valueOf(facts.getOrDefault("key", "")));
         }
     }
 
@@ -164,16 +166,19 @@ class OpenApiIT {
                                 ? BodyPublishers.noBody()
                                 : BodyPublishers.ofByteArray(body(operation, sent)));
         if (!sent.type().isEmpty()) request.header("Content-Type", sent.type());
+        if (!sent.key().isEmpty()) request.header("Idempotency-Key", sent.key());
         return client.send(request.build(), BodyHandlers.ofByteArray());
     }
 
-    /// Fills in the id of a request; one that runs is started if the answer is to be a success.
+    /// Fills in the id of a request; one that runs is started if it is to be cancelled.
     private String path(Operation operation, Sent sent) {
-        if (!operation.path().contains("{id}") || sent.status() == 404)
-            return operation.path().replace("{id}", "none");
-        var endless = "q=WITH+RECURSIVE+c(x)+AS+(VALUES(1)+UNION+ALL+SELECT+x+FROM+c)+SELECT+count(*)+FROM+c";
-        var _ = client.sendAsync(
-                HttpRequest.newBuilder(uri("/db/query", endless)).build(), BodyHandlers.discarding());
+        if (sent.status() != 202) return operation.path().replace("{id}", "none");
+        var endless = "WITH RECURSIVE c(x) AS (VALUES(1) UNION ALL SELECT x FROM c) SELECT count(*) FROM c";
+        var query = HttpRequest.newBuilder(uri("/db/statements", ""))
+                .header("Idempotency-Key", "running.1.0")
+                .POST(BodyPublishers.ofString(json(Map.of("statements", List.of(Map.of("sql", endless))))));
+        Eventually.await("nothing runs", () -> running().isEmpty());
+        var _ = client.sendAsync(query.build(), BodyHandlers.discarding());
         Eventually.await("the query runs", () -> !running().isEmpty());
         return operation.path().replace("{id}", running().getFirst().at("id").text());
     }

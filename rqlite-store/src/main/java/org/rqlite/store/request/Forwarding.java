@@ -14,6 +14,7 @@ import org.rqlite.api.DatabaseException;
 import org.rqlite.api.IdempotencyKey;
 import org.rqlite.api.LeaderNotFoundException;
 import org.rqlite.api.NotLeaderException;
+import org.rqlite.api.NotOpenException;
 import org.rqlite.api.NotReadyException;
 import org.rqlite.api.Origin;
 import org.rqlite.api.OverloadedException;
@@ -203,6 +204,8 @@ public final class Forwarding {
                 var outbound =
                         new Outbound(rest, tracking ? tracked.number() : 0, timeout, () -> search.follows(leader));
                 return forward(leader, outbound, repeatable, results);
+            } catch (NotOpenException e) { // that node is stopping, and another will lead
+                throw results.isUsed() ? e : new LeaderNotFoundException();
             } finally {
                 tracked.forwardedTo("");
             }

@@ -22,12 +22,14 @@ import org.junit.jupiter.api.Test;
 import org.rqlite.api.Column;
 import org.rqlite.api.CommitUnknownException;
 import org.rqlite.api.DatabaseException;
+import org.rqlite.api.IdempotencyKey;
 import org.rqlite.api.LeaderNotFoundException;
 import org.rqlite.api.NotLeaderException;
 import org.rqlite.api.NotReadyException;
 import org.rqlite.api.OverloadedException;
 import org.rqlite.api.Peer;
 import org.rqlite.api.ReadPolicy;
+import org.rqlite.api.RefusedException;
 import org.rqlite.api.Request;
 import org.rqlite.api.ResultSink;
 import org.rqlite.api.Row;
@@ -217,14 +219,16 @@ class ForwardingTest {
     }
 
     @Test
-    void s9AWriteWhoseFateIsUnknownIsNeverSentAgain() throws Exception {
+    void s9BelowTheLevelOfKeysAWriteWhoseFateIsUnknownIsNeverSentAgain() throws Exception {
         var begun = new CountDownLatch(1);
         var end = new CountDownLatch(1);
         try (var next = new OtherNode()) {
             var leader = new OtherNode();
             var leadership = SetLeadership.of(leader);
             leader.runner = blocking(begun, end);
-            var call = inBackground(() -> forwarding(leadership, WAIT).run(tracked(write()), false, NEVER, results));
+            var earlier = new Forwarding(
+                    new LeaderSearch(leadership, WAIT), client, new ForwardCounters(new Metrics()), () -> 3, () -> 0);
+            var call = inBackground(() -> earlier.run(tracked(write()), false, NEVER, results));
             assertThat(begun.await(20, TimeUnit.SECONDS)).isTrue();
 
             leadership.other = Optional.of(next.peer());
@@ -235,6 +239,30 @@ class ForwardingTest {
                     .hasMessageContaining("the leader did not answer, the request may have been carried out");
             assertThat(next.runs).hasValue(0);
             end.countDown();
+        }
+    }
+
+    @Test
+    void r2AnExpiredKeyIsReplacedOnlyWhileNothingCanHaveRun() throws Exception {
+        try (var leader = new OtherNode()) {
+            var keys = new CopyOnWriteArrayList<IdempotencyKey>();
+            var faults = List.of(
+                            RefusedException.keyExpired(40),
+                            new CommitUnknownException("lost"),
+                            RefusedException.keyExpired(50))
+                    .iterator();
+            leader.runner = (request, _) -> {
+                keys.add(request.key().orElseThrow());
+                throw faults.next();
+            };
+
+            assertThatThrownBy(() ->
+                            forwarding(SetLeadership.of(leader), WAIT).run(tracked(write()), false, NEVER, results))
+                    .isInstanceOf(CommitUnknownException.class)
+                    .hasMessage("lost");
+
+            var second = keys.getFirst().next(40);
+            assertThat(keys).containsExactly(keys.getFirst(), second, second);
         }
     }
 
@@ -314,7 +342,8 @@ class ForwardingTest {
                     new LeaderSearch(SetLeadership.of(leader), SHORT),
                     stranger,
                     new ForwardCounters(new Metrics()),
-                    () -> Forwarding.TRACKING_LEVEL);
+                    () -> Forwarding.TRACKING_LEVEL,
+                    () -> 0);
 
             assertThatThrownBy(() -> forwarding.run(tracked(write()), false, NEVER, results))
                     .isInstanceOf(LeaderNotFoundException.class);
@@ -364,7 +393,8 @@ class ForwardingTest {
                 new LeaderSearch(leadership, wait),
                 client,
                 new ForwardCounters(new Metrics()),
-                () -> Forwarding.TRACKING_LEVEL);
+                () -> Forwarding.TRACKING_LEVEL,
+                () -> 0);
     }
 
     static TrackedRequest tracked(Request request) {

@@ -149,6 +149,10 @@ class TrackedForwardingTest {
 
     private Forwarding forwarding(Leadership leadership, Duration wait) {
         return new Forwarding(
-                new LeaderSearch(leadership, wait), client, new ForwardCounters(new Metrics()), () -> featureLevel);
+                new LeaderSearch(leadership, wait),
+                client,
+                new ForwardCounters(new Metrics()),
+                () -> featureLevel,
+                () -> 0);
     }
 }
