@@ -30,6 +30,8 @@ import org.rqlite.api.Request;
 import org.rqlite.api.Served;
 import org.rqlite.api.Statement;
 import org.rqlite.store.apply.KeySlots;
+import org.rqlite.store.disk.LogFolder;
+import org.rqlite.store.raft.RaftConfig;
 
 class KeysTest {
     private static final String COUNTER = "CREATE TABLE c(n); INSERT INTO c VALUES(0)";
@@ -189,20 +191,24 @@ class KeysTest {
             for (var sent : clients.invokeAll(writes.stream()
                     .<Callable<List<String>>>map(write -> () -> send(first, write))
                     .toList())) sent.get();
-            first.store().services().loads().load(file(3), StoreCluster.LONG);
-            for (var i = 0; i < 200; i++) first.execute("-- " + "x".repeat(100_000)); // so that the log is purged
-            first.store().services().cluster().takeSnapshot(StoreCluster.LONG);
+            var log = new LogFolder(RaftConfig.logFolder(
+                    first.folder.resolve("raft"), first.cluster().orElseThrow()));
+            StoreCluster.eventually(() -> {
+                for (var i = 0; i < 70; i++) first.execute("-- " + "x".repeat(500_000));
+                first.store().services().cluster().takeSnapshot(StoreCluster.LONG);
+                assertThat(log.firstIndex().orElse(0)).as("the log is purged").isPositive();
+            });
 
             var second = cluster.add().boot(List.of(first.address()));
             cluster.awaitMembers(2);
-            cluster.awaitEverywhere("SELECT count(*) FROM u", "row 3");
+            cluster.awaitEverywhere("SELECT count(*) FROM u", "row 8193");
             assertThat(new Counts(second.metrics()).of("rqlite_restores_total")).isEqualTo(1);
             StoreCluster.eventually(
                     () -> first.store().services().cluster().stepDown(Optional.of(second.id), StoreCluster.LONG));
 
             assertThat(send(second, writes.getLast())).endsWith("REPEATED");
             assertThatThrownBy(() -> send(second, oldest)).hasMessageContaining("has expired");
-            cluster.awaitEverywhere("SELECT count(*) FROM u", "row 3");
+            cluster.awaitEverywhere("SELECT count(*) FROM u", "row 8193");
         }
     }
 
