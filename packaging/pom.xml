@@ -59,6 +59,12 @@
       <groupId>org.rqlite</groupId>
       <artifactId>rqlite-storage-s3</artifactId>
     </dependency>
+    <!-- for applications and tools; a node does not load it -->
+    <dependency>
+      <groupId>org.rqlite</groupId>
+      <artifactId>rqlite-jdbc</artifactId>
+      <scope>provided</scope>
+    </dependency>
   </dependencies>
 
   <build>

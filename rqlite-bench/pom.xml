@@ -26,6 +26,10 @@
       <artifactId>rqlite-server</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.rqlite</groupId>
+      <artifactId>rqlite-jdbc</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.openjdk.jmh</groupId>
       <artifactId>jmh-core</artifactId>
     </dependency>

@@ -54,6 +54,11 @@
       </dependency>
       <dependency>
         <groupId>org.rqlite</groupId>
+        <artifactId>rqlite-jdbc</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.rqlite</groupId>
         <artifactId>rqlite-thirdparty-jetcd</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -77,5 +77,13 @@
       <outputDirectory>lib</outputDirectory>
       <useProjectArtifact>false</useProjectArtifact>
     </dependencySet>
+    <dependencySet>
+      <outputDirectory>jdbc</outputDirectory>
+      <useProjectArtifact>false</useProjectArtifact>
+      <scope>provided</scope>
+      <includes>
+        <include>org.rqlite:rqlite-jdbc</include>
+      </includes>
+    </dependencySet>
   </dependencySets>
 </assembly>

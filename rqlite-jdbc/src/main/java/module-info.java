@@ -6,4 +6,9 @@ import org.jspecify.annotations.NullMarked;
 module org.rqlite.jdbc {
     requires transitive java.sql;
     requires static org.jspecify;
+
+    exports org.rqlite.jdbc;
+
+    provides java.sql.Driver with
+            org.rqlite.jdbc.RqliteDriver;
 }

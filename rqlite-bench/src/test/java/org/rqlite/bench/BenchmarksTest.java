@@ -32,6 +32,8 @@ class BenchmarksTest {
                         "ApplyBenchmark.groupsOf128",
                         "EntryCodecBenchmark.encode",
                         "EntryCodecBenchmark.encodeAndDecode",
+                        "JsonReaderBenchmark.driver",
+                        "JsonReaderBenchmark.jackson",
                         "ResultWriterBenchmark.executed",
                         "ResultWriterBenchmark.selected",
                         "ResultWriterBenchmark.selectedAssociative",

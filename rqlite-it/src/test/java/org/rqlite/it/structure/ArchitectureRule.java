@@ -83,7 +83,7 @@ enum ArchitectureRule {
 
     THE_DRIVER_STAYS_IN_ITS_PACKAGE(noClasses()
             .that()
-            .resideOutsideOfPackage("org.rqlite.engine.sqlite..")
+            .resideOutsideOfPackages("org.rqlite.engine.sqlite..", "org.rqlite.jdbc..")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("org.sqlite..", "java.sql..")),

@@ -21,6 +21,7 @@ class ArchitectureTest {
                     "org.rqlite.backup",
                     "org.rqlite.engine",
                     "org.rqlite.formation",
+                    "org.rqlite.jdbc",
                     "org.rqlite.store",
                     "org.rqlite.http",
                     "org.rqlite.server");

@@ -41,6 +41,7 @@ class ModulesTest {
                         "org.rqlite.engine",
                         "org.rqlite.formation",
                         "org.rqlite.http",
+                        "org.rqlite.jdbc",
                         "org.rqlite.security",
                         "org.rqlite.server",
                         "org.rqlite.store",
@@ -56,6 +57,7 @@ class ModulesTest {
     @ParameterizedTest
     @CsvSource({
         "org.rqlite.api, ''",
+        "org.rqlite.jdbc, java.sql",
         "org.rqlite.engine, org.rqlite.api org.xerial.sqlitejdbc java.sql jdk.management",
         "org.rqlite.security, org.rqlite.api org.rqlite.thirdparty.bcrypt tools.jackson.core java.naming",
         "org.rqlite.store, org.rqlite.api org.rqlite.security org.rqlite.engine org.rqlite.thirdparty.ratis",
@@ -95,6 +97,7 @@ class ModulesTest {
         "org.rqlite.formation, org.rqlite.formation org.rqlite.formation.discovery org.rqlite.formation.join org.rqlite.formation.registry",
         "org.rqlite.backup, org.rqlite.backup",
         "org.rqlite.http, org.rqlite.http",
+        "org.rqlite.jdbc, org.rqlite.jdbc",
         "org.rqlite.security, org.rqlite.security",
         "org.rqlite.server, ''"
     })
@@ -117,6 +120,7 @@ class ModulesTest {
                 "org.rqlite.formation",
                 "org.rqlite.store",
                 "org.rqlite.http",
+                "org.rqlite.jdbc",
                 "org.rqlite.security",
                 "org.rqlite.server",
                 "org.rqlite.storage.file",

@@ -72,7 +72,9 @@ class SourceRulesTest {
 
     private static Predicate<String> notLogging() {
         // the testkit listens to what the product says
-        return MAIN.and(path -> !path.contains("/org/rqlite/server/logging/") && !path.startsWith("rqlite-testkit/"));
+        return MAIN.and(path -> !path.contains("/org/rqlite/server/logging/") && !path.startsWith("rqlite-testkit/"))
+                // JDBC has it in the signature of getParentLogger
+                .and(path -> !path.matches(".*/org/rqlite/jdbc/Rqlite(Driver|DataSource)\\.java"));
     }
 
     @Test

@@ -14,7 +14,7 @@ public interface Rows extends AutoCloseable {
     @Nullable
     Object @Nullable [] next() throws SQLException;
 
-    /// Gives up the remaining rows. May be called twice.
+    /// Gives up the remaining rows. Any thread; may be called twice.
     @Override
     default void close() {}
 

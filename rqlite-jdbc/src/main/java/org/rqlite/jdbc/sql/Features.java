@@ -1,0 +1,344 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.rqlite.jdbc.sql;
+
+import java.sql.Connection;
+import java.sql.DatabaseMetaData;
+import java.sql.ResultSet;
+
+/// Says which features the database and the driver have.
+interface Features extends DatabaseMetaData {
+    @Override
+    default boolean supportsMixedCaseIdentifiers() {
+        return false;
+    }
+
+    @Override
+    default boolean supportsMixedCaseQuotedIdentifiers() {
+        return false;
+    }
+
+    @Override
+    default boolean supportsAlterTableWithAddColumn() {
+        return true;
+    }
+
+    @Override
+    default boolean supportsAlterTableWithDropColumn() {
+        return true;
+    }
+
+    @Override
+    default boolean supportsColumnAliasing() {
+        return true;
+    }
+
+    @Override
+    default boolean supportsConvert() {
+        return false;
+    }
+
+    @Override
+    default boolean supportsConvert(int from, int to) {
+        return false;
+    }
+
+    @Override
+    default boolean supportsTableCorrelationNames() {
+        return true;
+    }
+
+    @Override
+    default boolean supportsDifferentTableCorrelationNames() {
+        return false;
+    }
+
+    @Override
+    default boolean supportsExpressionsInOrderBy() {
+        return true;
+    }
+
+    @Override
+    default boolean supportsOrderByUnrelated() {
+        return true;
+    }
+
+    @Override
+    default boolean supportsGroupBy() {
+        return true;
+    }
+
+    @Override
+    default boolean supportsGroupByUnrelated() {
+        return true;
+    }
+
+    @Override
+    default boolean supportsGroupByBeyondSelect() {
+        return true;
+    }
+
+    @Override
+    default boolean supportsLikeEscapeClause() {
+        return true;
+    }
+
+    @Override
+    default boolean supportsMultipleResultSets() {
+        return false;
+    }
+
+    @Override
+    default boolean supportsMultipleTransactions() {
+        return false;
+    }
+
+    @Override
+    default boolean supportsNonNullableColumns() {
+        return true;
+    }
+
+    @Override
+    default boolean supportsMinimumSQLGrammar() {
+        return true;
+    }
+
+    @Override
+    default boolean supportsCoreSQLGrammar() {
+        return true;
+    }
+
+    @Override
+    default boolean supportsExtendedSQLGrammar() {
+        return false;
+    }
+
+    @Override
+    default boolean supportsANSI92EntryLevelSQL() {
+        return false;
+    }
+
+    @Override
+    default boolean supportsANSI92IntermediateSQL() {
+        return false;
+    }
+
+    @Override
+    default boolean supportsANSI92FullSQL() {
+        return false;
+    }
+
+    @Override
+    default boolean supportsIntegrityEnhancementFacility() {
+        return false;
+    }
+
+    @Override
+    default boolean supportsOuterJoins() {
+        return true;
+    }
+
+    @Override
+    default boolean supportsFullOuterJoins() {
+        return true;
+    }
+
+    @Override
+    default boolean supportsLimitedOuterJoins() {
+        return true;
+    }
+
+    @Override
+    default boolean supportsSchemasInDataManipulation() {
+        return false;
+    }
+
+    @Override
+    default boolean supportsSchemasInProcedureCalls() {
+        return false;
+    }
+
+    @Override
+    default boolean supportsSchemasInTableDefinitions() {
+        return false;
+    }
+
+    @Override
+    default boolean supportsSchemasInIndexDefinitions() {
+        return false;
+    }
+
+    @Override
+    default boolean supportsSchemasInPrivilegeDefinitions() {
+        return false;
+    }
+
+    @Override
+    default boolean supportsCatalogsInDataManipulation() {
+        return false;
+    }
+
+    @Override
+    default boolean supportsCatalogsInProcedureCalls() {
+        return false;
+    }
+
+    @Override
+    default boolean supportsCatalogsInTableDefinitions() {
+        return false;
+    }
+
+    @Override
+    default boolean supportsCatalogsInIndexDefinitions() {
+        return false;
+    }
+
+    @Override
+    default boolean supportsCatalogsInPrivilegeDefinitions() {
+        return false;
+    }
+
+    @Override
+    default boolean supportsPositionedDelete() {
+        return false;
+    }
+
+    @Override
+    default boolean supportsPositionedUpdate() {
+        return false;
+    }
+
+    @Override
+    default boolean supportsSelectForUpdate() {
+        return false;
+    }
+
+    @Override
+    default boolean supportsStoredProcedures() {
+        return false;
+    }
+
+    @Override
+    default boolean supportsSubqueriesInComparisons() {
+        return true;
+    }
+
+    @Override
+    default boolean supportsSubqueriesInExists() {
+        return true;
+    }
+
+    @Override
+    default boolean supportsSubqueriesInIns() {
+        return true;
+    }
+
+    @Override
+    default boolean supportsSubqueriesInQuantifieds() {
+        return false;
+    }
+
+    @Override
+    default boolean supportsCorrelatedSubqueries() {
+        return true;
+    }
+
+    @Override
+    default boolean supportsUnion() {
+        return true;
+    }
+
+    @Override
+    default boolean supportsUnionAll() {
+        return true;
+    }
+
+    @Override
+    default boolean supportsOpenCursorsAcrossCommit() {
+        return true;
+    }
+
+    @Override
+    default boolean supportsOpenCursorsAcrossRollback() {
+        return false;
+    }
+
+    @Override
+    default boolean supportsOpenStatementsAcrossCommit() {
+        return true;
+    }
+
+    @Override
+    default boolean supportsOpenStatementsAcrossRollback() {
+        return true;
+    }
+
+    @Override
+    default boolean supportsTransactions() {
+        return false;
+    }
+
+    @Override
+    default boolean supportsTransactionIsolationLevel(int level) {
+        return level == Connection.TRANSACTION_SERIALIZABLE;
+    }
+
+    @Override
+    default boolean supportsDataDefinitionAndDataManipulationTransactions() {
+        return false;
+    }
+
+    @Override
+    default boolean supportsDataManipulationTransactionsOnly() {
+        return false;
+    }
+
+    @Override
+    default boolean supportsResultSetType(int type) {
+        return type == ResultSet.TYPE_FORWARD_ONLY;
+    }
+
+    @Override
+    default boolean supportsResultSetConcurrency(int type, int concurrency) {
+        return supportsResultSetType(type) && concurrency == ResultSet.CONCUR_READ_ONLY;
+    }
+
+    @Override
+    default boolean supportsBatchUpdates() {
+        return true;
+    }
+
+    @Override
+    default boolean supportsSavepoints() {
+        return false;
+    }
+
+    @Override
+    default boolean supportsNamedParameters() {
+        return false;
+    }
+
+    @Override
+    default boolean supportsMultipleOpenResults() {
+        return false;
+    }
+
+    @Override
+    default boolean supportsGetGeneratedKeys() {
+        return true;
+    }
+
+    @Override
+    default boolean supportsResultSetHoldability(int holdability) {
+        return holdability == ResultSet.HOLD_CURSORS_OVER_COMMIT;
+    }
+
+    @Override
+    default boolean supportsStatementPooling() {
+        return false;
+    }
+
+    @Override
+    default boolean supportsStoredFunctionsUsingCallSyntax() {
+        return false;
+    }
+}

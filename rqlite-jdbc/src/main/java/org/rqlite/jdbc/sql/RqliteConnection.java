@@ -1,0 +1,437 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.rqlite.jdbc.sql;
+
+import java.sql.Blob;
+import java.sql.Clob;
+import java.sql.Connection;
+import java.sql.DatabaseMetaData;
+import java.sql.NClob;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.SQLNonTransientConnectionException;
+import java.sql.SQLNonTransientException;
+import java.sql.SQLWarning;
+import java.sql.Savepoint;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.rqlite.jdbc.transport.Call;
+import org.rqlite.jdbc.transport.Column;
+import org.rqlite.jdbc.transport.Exchange;
+import org.rqlite.jdbc.transport.Result;
+import org.rqlite.jdbc.transport.Rows;
+import org.rqlite.jdbc.transport.Sql;
+import org.rqlite.jdbc.transport.Transport;
+
+/// A JDBC connection in auto-commit mode. Threads may share it; their calls take turns.
+public final class RqliteConnection implements Connection, ConnectionRefusals, Unwrapped {
+    private static final Duration PING_MAX = Duration.ofSeconds(30);
+
+    private final Transport transport;
+    private final String url;
+    private final String user;
+    private final ReentrantLock turn = new ReentrantLock();
+    private long lastInsertId; // guarded by turn
+    private volatile boolean readOnly;
+    private volatile int networkTimeoutMillis;
+    private volatile boolean closed;
+
+    /// A connection that owns its transport. Nothing is sent yet.
+    ///
+    /// @param transport closed with the connection
+    /// @param url what `DatabaseMetaData.getURL()` returns
+    /// @param user what `DatabaseMetaData.getUserName()` returns
+    public RqliteConnection(Transport transport, String url, String user) {
+        this.transport = transport;
+        this.url = url;
+        this.user = user;
+    }
+
+    /// Sends a call with the state of this connection. Every statement takes this way.
+    ///
+    /// @param started is told the exchange before it runs, so that it can be cancelled
+    List<Result> send(Call call, Consumer<Exchange> started) throws SQLException {
+        turn.lock();
+        try {
+            checkOpen();
+            Call.Mode mode = readOnly && call.mode() == Call.Mode.READ_WRITE ? Call.Mode.READ_ONLY : call.mode();
+            Exchange exchange = transport.exchange(
+                    new Call(call.statements(), mode, lastInsertId, call.rowsMax(), call.timeout(), call.streamed()));
+            started.accept(exchange);
+            List<Result> results = exchange.run();
+            for (var result : results) {
+                if (result instanceof Result.Done done)
+                    lastInsertId = done.rowid().orElse(lastInsertId);
+            }
+            return results;
+        } finally {
+            turn.unlock();
+        }
+    }
+
+    /// The columns that a text would return. It is compiled, not run.
+    List<Column> describe(String sql) throws SQLException {
+        Result.Done done = ask(new Sql(sql, List.of()), Call.Mode.DESCRIBE);
+        done.rows().close();
+        return done.columns();
+    }
+
+    /// All rows of a query of the driver's own.
+    List<@Nullable Object[]> select(String sql, @Nullable Object... arguments) throws SQLException {
+        return drain(
+                ask(new Sql(sql, Arrays.asList(arguments)), Call.Mode.READ_ONLY).rows());
+    }
+
+    private Result.Done ask(Sql sql, Call.Mode mode) throws SQLException {
+        return done(send(new Call(List.of(sql), mode, 0, 0, Duration.ZERO, false), exchange -> {})
+                .get(0));
+    }
+
+    static Result.Done done(Result result) throws SQLException {
+        if (result instanceof Result.Failed failed) throw failed.error();
+        return (Result.Done) result;
+    }
+
+    static List<@Nullable Object[]> drain(Rows rows) throws SQLException {
+        try (rows) {
+            List<@Nullable Object[]> all = new ArrayList<>();
+            for (var row = rows.next(); row != null; row = rows.next()) all.add(row);
+            return all;
+        }
+    }
+
+    /// Makes streamed rows take turns with calls, because they use the transport too.
+    Rows guard(Rows rows) {
+        return new Rows() {
+            @Override
+            public @Nullable Object @Nullable [] next() throws SQLException {
+                turn.lock();
+                try {
+                    return rows.next();
+                } finally {
+                    turn.unlock();
+                }
+            }
+
+            @Override
+            public void close() {
+                rows.close();
+            }
+        };
+    }
+
+    void checkOpen() throws SQLException {
+        if (closed) throw new SQLNonTransientConnectionException("the connection is closed", "08003");
+    }
+
+    static void checkTypeMap(@Nullable Map<String, Class<?>> types) throws SQLException {
+        if (types != null && !types.isEmpty()) throw Errors.unsupported("SQLite has no user-defined types to map");
+    }
+
+    private void checkCursor(int type, int concurrency, int holdability) throws SQLException {
+        if (type != ResultSet.TYPE_FORWARD_ONLY) throw Errors.forwardOnly();
+        if (concurrency != ResultSet.CONCUR_READ_ONLY) throw Errors.readOnly();
+        setHoldability(holdability);
+    }
+
+    private void checkMain(@Nullable String name) throws SQLException {
+        checkOpen();
+        if (!Tables.isMain(name))
+            throw Errors.unsupported("a cluster has one database, without catalogs or schemas: " + name);
+    }
+
+    private Script parse(String sql) throws SQLException {
+        checkOpen();
+        return Script.parse(sql);
+    }
+
+    private SQLException inAutoCommit() throws SQLException {
+        checkOpen();
+        return new SQLNonTransientException("there is no transaction: the connection is in auto-commit mode", "25000");
+    }
+
+    @Override
+    public Statement createStatement() throws SQLException {
+        checkOpen();
+        return new PlainStatement(this);
+    }
+
+    @Override
+    public Statement createStatement(int type, int concurrency) throws SQLException {
+        return createStatement(type, concurrency, getHoldability());
+    }
+
+    @Override
+    public Statement createStatement(int type, int concurrency, int holdability) throws SQLException {
+        checkCursor(type, concurrency, holdability);
+        return createStatement();
+    }
+
+    @Override
+    public PreparedStatement prepareStatement(String sql) throws SQLException {
+        return new RqlitePreparedStatement(this, Command.of(parse(sql)));
+    }
+
+    @Override
+    public PreparedStatement prepareStatement(String sql, int keys) throws SQLException {
+        return new RqlitePreparedStatement(this, Command.of(parse(sql), keys));
+    }
+
+    @Override
+    public PreparedStatement prepareStatement(String sql, String[] keys) throws SQLException {
+        return new RqlitePreparedStatement(this, Command.of(parse(sql), keys));
+    }
+
+    @Override
+    public PreparedStatement prepareStatement(String sql, int[] keys) throws SQLException {
+        return new RqlitePreparedStatement(this, Command.of(parse(sql), keys, this));
+    }
+
+    @Override
+    public PreparedStatement prepareStatement(String sql, int type, int concurrency) throws SQLException {
+        return prepareStatement(sql, type, concurrency, getHoldability());
+    }
+
+    @Override
+    public PreparedStatement prepareStatement(String sql, int type, int concurrency, int holdability)
+            throws SQLException {
+        checkCursor(type, concurrency, holdability);
+        return prepareStatement(sql);
+    }
+
+    @Override
+    public String nativeSQL(String sql) throws SQLException {
+        return parse(sql).text();
+    }
+
+    @Override
+    public DatabaseMetaData getMetaData() throws SQLException {
+        checkOpen();
+        return new RqliteMetadata(this, url, user);
+    }
+
+    @Override
+    public void setAutoCommit(boolean autoCommit) throws SQLException {
+        checkOpen();
+        if (!autoCommit) throw Errors.noTransactions();
+    }
+
+    @Override
+    public boolean getAutoCommit() throws SQLException {
+        checkOpen();
+        return true;
+    }
+
+    @Override
+    public void commit() throws SQLException {
+        throw inAutoCommit();
+    }
+
+    @Override
+    public void rollback() throws SQLException {
+        throw inAutoCommit();
+    }
+
+    @Override
+    public Savepoint setSavepoint() throws SQLException {
+        throw Errors.noTransactions();
+    }
+
+    @Override
+    public Savepoint setSavepoint(String name) throws SQLException {
+        throw Errors.noTransactions();
+    }
+
+    @Override
+    public void rollback(Savepoint savepoint) throws SQLException {
+        throw Errors.noTransactions();
+    }
+
+    @Override
+    public void releaseSavepoint(Savepoint savepoint) throws SQLException {
+        throw Errors.noTransactions();
+    }
+
+    @Override
+    public void setTransactionIsolation(int level) throws SQLException {
+        checkOpen();
+        // JDBC lets a driver use a stricter level than it is asked for
+        if (level != TRANSACTION_READ_UNCOMMITTED
+                && level != TRANSACTION_READ_COMMITTED
+                && level != TRANSACTION_REPEATABLE_READ
+                && level != TRANSACTION_SERIALIZABLE) {
+            throw Errors.invalid("there is no isolation level " + level);
+        }
+    }
+
+    @Override
+    public int getTransactionIsolation() throws SQLException {
+        checkOpen();
+        return TRANSACTION_SERIALIZABLE;
+    }
+
+    @Override
+    public boolean isReadOnly() throws SQLException {
+        checkOpen();
+        return readOnly;
+    }
+
+    @Override
+    public void setReadOnly(boolean value) throws SQLException {
+        checkOpen();
+        readOnly = value;
+    }
+
+    @Override
+    public void setHoldability(int holdability) throws SQLException {
+        checkOpen();
+        if (holdability != ResultSet.HOLD_CURSORS_OVER_COMMIT) {
+            throw Errors.unsupported("a commit closes no result set: use HOLD_CURSORS_OVER_COMMIT");
+        }
+    }
+
+    @Override
+    public int getHoldability() throws SQLException {
+        checkOpen();
+        return ResultSet.HOLD_CURSORS_OVER_COMMIT;
+    }
+
+    @Override
+    public void setCatalog(String catalog) throws SQLException {
+        checkMain(catalog);
+    }
+
+    @Override
+    public @Nullable String getCatalog() throws SQLException {
+        checkOpen();
+        return null; // there are no catalogs
+    }
+
+    @Override
+    public void setSchema(String schema) throws SQLException {
+        checkMain(schema);
+    }
+
+    @Override
+    public @Nullable String getSchema() throws SQLException {
+        checkOpen();
+        return null; // there are no schemas
+    }
+
+    @Override
+    public @Nullable SQLWarning getWarnings() throws SQLException {
+        checkOpen();
+        return null; // SQLite has no warnings
+    }
+
+    @Override
+    public void clearWarnings() throws SQLException {
+        checkOpen();
+    }
+
+    @Override
+    public Map<String, Class<?>> getTypeMap() throws SQLException {
+        checkOpen();
+        return new HashMap<>();
+    }
+
+    @Override
+    public void setTypeMap(Map<String, Class<?>> types) throws SQLException {
+        checkOpen();
+        checkTypeMap(types);
+    }
+
+    @Override
+    public Blob createBlob() throws SQLException {
+        checkOpen();
+        return new MemoryBlob(new byte[0]);
+    }
+
+    @Override
+    public Clob createClob() throws SQLException {
+        return createNClob();
+    }
+
+    @Override
+    public NClob createNClob() throws SQLException {
+        checkOpen();
+        return new MemoryClob("");
+    }
+
+    @Override
+    public @Nullable String getClientInfo(String name) throws SQLException {
+        return getClientInfo().getProperty(name);
+    }
+
+    @Override
+    public Properties getClientInfo() throws SQLException {
+        checkOpen();
+        return new Properties();
+    }
+
+    @Override
+    public boolean isValid(int seconds) throws SQLException {
+        Errors.notNegative("the timeout", seconds);
+        long nanos = seconds == 0 ? PING_MAX.toNanos() : TimeUnit.SECONDS.toNanos(seconds);
+        long start = System.nanoTime();
+        try {
+            if (closed || !turn.tryLock(nanos, TimeUnit.NANOSECONDS)) return false;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+        try {
+            long left = nanos - (System.nanoTime() - start);
+            return left > 0 && transport.ping(Duration.ofNanos(left));
+        } finally {
+            turn.unlock();
+        }
+    }
+
+    @Override
+    public void setNetworkTimeout(Executor executor, int millis) throws SQLException {
+        Errors.notNegative("the timeout", millis);
+        turn.lock();
+        try {
+            checkOpen();
+            transport.networkTimeout(Duration.ofMillis(millis));
+            networkTimeoutMillis = millis;
+        } finally {
+            turn.unlock();
+        }
+    }
+
+    @Override
+    public int getNetworkTimeout() throws SQLException {
+        checkOpen();
+        return networkTimeoutMillis;
+    }
+
+    @Override
+    public void abort(Executor executor) throws SQLException {
+        if (executor == null) throw Errors.invalid("the executor is null");
+        close(); // it waits for nothing, so it needs no other thread
+    }
+
+    @Override
+    public boolean isClosed() {
+        return closed;
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        transport.close();
+    }
+}
