@@ -4,6 +4,7 @@ package org.rqlite.api;
 /// A bounded queue of this node is full (I9). Nothing was appended; retry with back-off.
 public final class OverloadedException extends DatabaseException {
     private static final long serialVersionUID = 1L;
+    private static final String BUSY = "busy: ";
 
     /// Names what is full.
     ///
@@ -20,5 +21,20 @@ public final class OverloadedException extends DatabaseException {
     @Override
     public boolean mayHaveCommitted() {
         return false;
+    }
+
+    /// Refuses a call because of other transactions.
+    ///
+    /// @param why lower case, no full stop
+    /// @return for the caller to throw
+    public static OverloadedException busy(String why) {
+        return new OverloadedException(BUSY + why);
+    }
+
+    /// Whether other transactions are in the way.
+    ///
+    /// @return true for [#busy]
+    public boolean isBusy() {
+        return String.valueOf(getMessage()).startsWith(BUSY);
     }
 }

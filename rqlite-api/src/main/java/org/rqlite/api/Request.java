@@ -149,4 +149,11 @@ public record Request(
                 exact,
                 Optional.of(other));
     }
+
+    /// What it does with a transaction that spans several requests.
+    ///
+    /// @return empty if it stands alone
+    public Optional<TransactionCall> call() {
+        return exact.flatMap(Exact::call);
+    }
 }

@@ -46,6 +46,11 @@ public interface ResultSink {
     /// @param changes its own
     default void changed(Changes changes) {}
 
+    /// The digest of a result that has become part of a transaction; told before [#rowsEnd] or [#failed].
+    ///
+    /// @param digest 32 hexadecimal digits
+    default void digest(String digest) {}
+
     /// The end of a statement that answers rows.
     ///
     /// @param elapsedNanos time inside SQLite

@@ -15,6 +15,7 @@ public interface RunningRequests {
     /// @param origin who sent it
     /// @param age since it reached the node that lists it
     /// @param forwardedTo id of the node that runs it; empty if the node that lists it has not forwarded it
+    /// @param transaction the state of an open transaction, whose last call `sql` is from; empty for a request
     record Entry(
             String id,
             Request.Kind kind,
@@ -22,7 +23,8 @@ public interface RunningRequests {
             int statements,
             Origin origin,
             Duration age,
-            String forwardedTo) {}
+            String forwardedTo,
+            String transaction) {}
 
     /// The requests of one node.
     ///

@@ -9,7 +9,8 @@ import java.util.Optional;
 /// @param servedBy advertised node-to-node address of the node that served it in place of the one asked; empty
 ///     if that one did itself
 /// @param answer whether the request ran now or had run before
-public record Served(long raftIndex, Optional<String> servedBy, Answer answer) {
+/// @param transaction the id of the transaction that the request has left open; empty if there is none
+public record Served(long raftIndex, Optional<String> servedBy, Answer answer, String transaction) {
     /// Where the results come from.
     public enum Answer {
         /// The request has run now.
@@ -36,7 +37,7 @@ public record Served(long raftIndex, Optional<String> servedBy, Answer answer) {
     /// @param raftIndex index of the log entry that carried it, counted from 1; 0 if there is none
     /// @param servedBy address of the node that served it; empty if the one that was asked did
     public Served(long raftIndex, Optional<String> servedBy) {
-        this(raftIndex, servedBy, Answer.FIRST);
+        this(raftIndex, servedBy, Answer.FIRST, "");
     }
 
     /// The same, as told by a node that had another one serve it.
@@ -44,6 +45,22 @@ public record Served(long raftIndex, Optional<String> servedBy, Answer answer) {
     /// @param raftAddress the other node's advertised node-to-node address
     /// @return names the other node
     public Served by(String raftAddress) {
-        return new Served(raftIndex, Optional.of(raftAddress), answer);
+        return new Served(raftIndex, Optional.of(raftAddress), answer, transaction);
+    }
+
+    /// The same for a request that has run before.
+    ///
+    /// @param partial whether only a part of its results is known
+    /// @return a changed copy
+    public Served repeated(boolean partial) {
+        return new Served(raftIndex, servedBy, partial ? Answer.PARTIAL : Answer.REPEATED, transaction);
+    }
+
+    /// The same for a request that leaves a transaction open.
+    ///
+    /// @param id of the transaction
+    /// @return a changed copy
+    public Served leavingOpen(String id) {
+        return new Served(raftIndex, servedBy, answer, id);
     }
 }

@@ -19,6 +19,7 @@ import java.util.Optional;
 /// @param sqlite limits of the database engine
 /// @param verifyInterval between two comparisons of all members' databases while this node leads; zero for none
 /// @param slowThreshold a request that takes longer is logged; zero for none
+/// @param transactions how long their clients may be silent
 public record StoreConfig(
         Path dataFolder,
         Identity identity,
@@ -30,7 +31,8 @@ public record StoreConfig(
         Snapshots snapshots,
         Sqlite sqlite,
         Duration verifyInterval,
-        Duration slowThreshold) {
+        Duration slowThreshold,
+        Transactions transactions) {
     private static final Duration VERIFY_INTERVAL = Duration.ofDays(1);
     private static final Duration SLOW_THRESHOLD = Duration.ofSeconds(1);
 
@@ -59,7 +61,8 @@ public record StoreConfig(
                 Snapshots.DEFAULT,
                 Sqlite.DEFAULT,
                 VERIFY_INTERVAL,
-                SLOW_THRESHOLD);
+                SLOW_THRESHOLD,
+                Transactions.DEFAULT);
     }
 
     /// The same store with another way into a cluster.
@@ -78,7 +81,8 @@ public record StoreConfig(
                 snapshots,
                 sqlite,
                 verifyInterval,
-                slowThreshold);
+                slowThreshold,
+                transactions);
     }
 
     /// Who the node is.
@@ -224,6 +228,24 @@ public record StoreConfig(
             positive("db-write-budget", writeBudget);
             if (diskReserve < 0)
                 throw new IllegalArgumentException("disk-reserve must not be negative: " + diskReserve);
+        }
+    }
+
+    /// How long the client of a transaction may be silent (T3, T5).
+    ///
+    /// @param silence after which it loses the reservation, if anybody waits
+    /// @param hold the same for the sum of its silences
+    /// @param idle after which its transaction ends
+    public record Transactions(Duration silence, Duration hold, Duration idle) {
+        /// One second, ten seconds and a minute.
+        public static final Transactions DEFAULT =
+                new Transactions(Duration.ofSeconds(1), Duration.ofSeconds(10), Duration.ofMinutes(1));
+
+        /// Checks the bounds.
+        public Transactions {
+            positive("tx-silence", silence);
+            positive("tx-hold", hold);
+            positive("tx-idle", idle);
         }
     }
 

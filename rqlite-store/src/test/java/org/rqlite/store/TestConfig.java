@@ -13,6 +13,7 @@ final class TestConfig {
     private StoreConfig.Raft raft = StoreConfig.Raft.DEFAULT;
     private StoreConfig.Snapshots snapshots = StoreConfig.Snapshots.DEFAULT;
     private StoreConfig.Sqlite sqlite = StoreConfig.Sqlite.DEFAULT;
+    private StoreConfig.Transactions transactions = StoreConfig.Transactions.DEFAULT;
     private boolean foreignKeys;
 
     TestConfig(Path folder, StoreConfig.Addresses addresses) {
@@ -55,6 +56,11 @@ final class TestConfig {
         return this;
     }
 
+    TestConfig with(StoreConfig.Transactions other) {
+        transactions = other;
+        return this;
+    }
+
     TestConfig withForeignKeys(boolean on) {
         foreignKeys = on;
         return this;
@@ -72,6 +78,7 @@ final class TestConfig {
                 snapshots,
                 sqlite,
                 defaults.verifyInterval(),
-                defaults.slowThreshold());
+                defaults.slowThreshold(),
+                transactions);
     }
 }

@@ -10,15 +10,16 @@ import java.util.List;
 /// @param recursiveTriggers `PRAGMA recursive_triggers`
 /// @param caseSensitiveLike `PRAGMA case_sensitive_like`
 /// @param lastInsertId what `last_insert_rowid()` says to the next request; kept from feature level 2 on
+/// @param fence changes with each request that may write, and with each load (T1); 0 below feature level 4
 public record ConnectionState(
-        boolean foreignKeys, boolean recursiveTriggers, boolean caseSensitiveLike, long lastInsertId) {
+        boolean foreignKeys, boolean recursiveTriggers, boolean caseSensitiveLike, long lastInsertId, long fence) {
     /// Settings of a connection that has inserted nothing.
     ///
     /// @param foreignKeys `PRAGMA foreign_keys`
     /// @param recursiveTriggers `PRAGMA recursive_triggers`
     /// @param caseSensitiveLike `PRAGMA case_sensitive_like`
     public ConnectionState(boolean foreignKeys, boolean recursiveTriggers, boolean caseSensitiveLike) {
-        this(foreignKeys, recursiveTriggers, caseSensitiveLike, 0);
+        this(foreignKeys, recursiveTriggers, caseSensitiveLike, 0, 0);
     }
 
     /// The same settings after other inserts.
@@ -26,7 +27,9 @@ public record ConnectionState(
     /// @param id of the row inserted last
     /// @return a changed copy
     public ConnectionState withLastInsertId(long id) {
-        return id == lastInsertId ? this : new ConnectionState(foreignKeys, recursiveTriggers, caseSensitiveLike, id);
+        return id == lastInsertId
+                ? this
+                : new ConnectionState(foreignKeys, recursiveTriggers, caseSensitiveLike, id, fence);
     }
 
     /// The same settings with foreign keys on or off.
@@ -34,7 +37,24 @@ public record ConnectionState(
     /// @param on `PRAGMA foreign_keys`
     /// @return a changed copy
     public ConnectionState withForeignKeys(boolean on) {
-        return new ConnectionState(on, recursiveTriggers, caseSensitiveLike, lastInsertId);
+        return new ConnectionState(on, recursiveTriggers, caseSensitiveLike, lastInsertId, fence);
+    }
+
+    /// The same settings after other writes.
+    ///
+    /// @param other in the place of [#fence()]
+    /// @return a changed copy
+    public ConnectionState withFence(long other) {
+        return other == fence
+                ? this
+                : new ConnectionState(foreignKeys, recursiveTriggers, caseSensitiveLike, lastInsertId, other);
+    }
+
+    /// The three settings alone.
+    ///
+    /// @return as of a connection that has written nothing
+    public ConnectionState settings() {
+        return new ConnectionState(foreignKeys, recursiveTriggers, caseSensitiveLike);
     }
 
     /// The state in which a cluster is founded.

@@ -30,7 +30,7 @@ public final class EntryCodec {
     /// | 4 | no write reads a table that differs from node to node, however it is hidden |
     /// | 4 | an entry that switches foreign keys; a column named `dbstat` |
     /// | 4 | the entry that notes a failed automatic restore in the record |
-    /// | 4 | requests in the exact form; requests and loads with keys |
+    /// | 4 | requests in the exact form; requests and loads with keys; transactions and their fence |
     public static final int VERSION = 4;
 
     private static final int FIRST = 1; // of all kinds of entries that there are

@@ -33,6 +33,7 @@ public record LoggedKey(UUID name, long number, long since, long hash) {
         out.putFlag(request.transaction());
         out.putFlag(request.exact().isPresent());
         request.exact().ifPresent(exact -> RequestCodec.put(out, exact));
+        request.call().ifPresent(call -> out.putText(call.id()));
         for (var statement : request.statements()) {
             StatementCodec.putAll(out, List.of(statement));
             digest.update(out.take());

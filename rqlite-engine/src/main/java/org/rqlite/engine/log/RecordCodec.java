@@ -11,10 +11,11 @@ import org.rqlite.engine.log.ReplicatedRecord.Upload;
 /// The bytes of a [ReplicatedRecord], as the markers and the founding entry hold them: a version byte, then its
 /// parts. In the markers, the slots of idempotency keys may go with it: version 4, the slots, then the record.
 public final class RecordCodec {
-    private static final int VERSION = 4;
+    private static final int VERSION = 5;
     private static final int WITH_LAST_INSERT_ID = 2; // version of the record, and feature level
     private static final int RESTORE_FAILED = 3; // this version says so by itself, and has no other new part
     private static final int WITH_KEYS = 4;
+    private static final int WITH_FENCE = 5; // and with a flag for a failed restore
     private static final int MEMBER_SIZE_MIN = 22;
 
     private RecordCodec() {}
@@ -66,9 +67,17 @@ public final class RecordCodec {
     }
 
     static void put(ByteWriter out, ReplicatedRecord record) {
-        var keepsId = record.featureLevel() >= WITH_LAST_INSERT_ID || record.restoreFailed();
-        if (record.restoreFailed()) out.put(RESTORE_FAILED);
-        else out.put(keepsId ? WITH_LAST_INSERT_ID : 1);
+        var fenced = record.connection().fence() != 0;
+        var keepsId = record.featureLevel() >= WITH_LAST_INSERT_ID || record.restoreFailed() || fenced;
+        if (fenced) {
+            out.put(WITH_FENCE);
+            out.putLong(record.connection().fence());
+            out.putFlag(record.restoreFailed());
+        } else if (record.restoreFailed()) {
+            out.put(RESTORE_FAILED);
+        } else {
+            out.put(keepsId ? WITH_LAST_INSERT_ID : 1);
+        }
         out.putUuid(record.clusterId());
         out.putFlag(record.foreignKeysFlag());
         out.putVar(record.featureLevel());
@@ -91,10 +100,12 @@ public final class RecordCodec {
         var version = in.get();
         if (version > VERSION) throw new UnknownEntryException("record", version, VERSION);
         if (version == 0 || version == WITH_KEYS) throw new EntryFormatException("record without version");
+        var fence = version == WITH_FENCE ? in.getLong() : 0;
+        var restoreFailed = version == WITH_FENCE ? in.getFlag() : version == RESTORE_FAILED;
         var clusterId = in.getUuid();
         var foreignKeysFlag = in.getFlag();
         var featureLevel = in.getSmall();
-        var connection = new ConnectionState(in.getFlag(), in.getFlag(), in.getFlag());
+        var connection = new ConnectionState(in.getFlag(), in.getFlag(), in.getFlag()).withFence(fence);
         if (version >= WITH_LAST_INSERT_ID) connection = connection.withLastInsertId(in.getLong());
         var lastTimeMillis = in.getLong();
         var count = in.getCount(MEMBER_SIZE_MIN);
@@ -104,14 +115,7 @@ public final class RecordCodec {
                 ? Optional.of(new Upload(in.getUuid(), in.getSmall(), in.getSmall()))
                 : Optional.<Upload>empty();
         return new ReplicatedRecord(
-                clusterId,
-                foreignKeysFlag,
-                featureLevel,
-                connection,
-                lastTimeMillis,
-                members,
-                upload,
-                version == RESTORE_FAILED);
+                clusterId, foreignKeysFlag, featureLevel, connection, lastTimeMillis, members, upload, restoreFailed);
     }
 
     /// Writes one member.

@@ -8,7 +8,7 @@ import org.rqlite.api.Exact;
 import org.rqlite.api.Request;
 
 /// The bytes of a [LoggedRequest] inside a batch: time (8), seed (8), flags (1), step budget, key, settings of
-/// the exact form, statements.
+/// the exact form, fences and steps of a transaction, statements.
 public final class RequestCodec {
     private static final int REQUEST_SIZE_MIN = 8 + 8 + 1 + 1 + 1;
 
@@ -18,6 +18,7 @@ public final class RequestCodec {
     private static final int TEXT = 0b1000; // a text that no release has written or used
     private static final int KEY = 0b1_0000;
     private static final int EXACT = 0b10_0000;
+    private static final int DRAFTED = 0b100_0000;
 
     private RequestCodec() {}
 
@@ -28,10 +29,12 @@ public final class RequestCodec {
         out.put(kindTag(request.kind())
                 | (request.transaction() ? TRANSACTION : 0)
                 | (request.key().isPresent() ? KEY : 0)
-                | (request.exact().isPresent() ? EXACT : 0));
+                | (request.exact().isPresent() ? EXACT : 0)
+                | (request.drafted().isPresent() ? DRAFTED : 0));
         out.putVar(request.stepBudget());
         request.key().ifPresent(key -> key.put(out));
         request.exact().ifPresent(exact -> put(out, exact));
+        request.drafted().ifPresent(drafted -> drafted.put(out));
         StatementCodec.putAll(out, request.statements());
         return new EncodedRequest(out.toArray());
     }
@@ -48,7 +51,7 @@ public final class RequestCodec {
         var time = in.getLong();
         var seed = in.getLong();
         var flags = in.get();
-        if ((flags & ~(KIND | TRANSACTION | TEXT | KEY | EXACT)) != 0)
+        if ((flags & ~(KIND | TRANSACTION | TEXT | KEY | EXACT | DRAFTED)) != 0)
             throw new EntryFormatException("unknown flags: " + flags);
         var budget = in.getVar();
         if (budget < 1) throw new EntryFormatException("step budget out of range: " + budget);
@@ -57,9 +60,13 @@ public final class RequestCodec {
         }
         var key = (flags & KEY) == 0 ? Optional.<LoggedKey>empty() : Optional.of(LoggedKey.get(in));
         var exact = (flags & EXACT) == 0 ? Optional.<Exact>empty() : Optional.of(getExact(in));
+        var drafted =
+                (flags & DRAFTED) == 0 ? Optional.<LoggedTransaction>empty() : Optional.of(LoggedTransaction.get(in));
         var statements = StatementCodec.getAll(in);
+        if (drafted.isPresent() && drafted.get().steps().size() != statements.size())
+            throw new EntryFormatException("a transaction with other steps than statements");
         return new LoggedRequest(
-                kind(flags & KIND), statements, (flags & TRANSACTION) != 0, time, seed, budget, key, exact);
+                kind(flags & KIND), statements, (flags & TRANSACTION) != 0, time, seed, budget, key, exact, drafted);
     }
 
     /// Writes the settings of the exact form.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.engine.sql;
 
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.IntSupplier;
 import org.rqlite.api.RefusedException;
@@ -33,17 +34,42 @@ public final class StatementGate {
     /// @throws RefusedException if one of its statements may never run; nothing was run
     public void check(Request request) {
         var changed = false;
+        var inTransaction = request.call().isPresent();
         for (var statement : request.statements()) {
+            if (inTransaction) changed = false; // each text begins anew there
             var sql = statement.sql();
             if (sql.indexOf('\0') >= 0) throw new RefusedException("SQL text holds the character U+0000");
             for (var piece : scripts.script(sql).statements()) {
                 refusal(piece, request.kind(), level.getAsInt()).ifPresent(reason -> {
                     throw new RefusedException(reason);
                 });
+                if (inTransaction) checkInTransaction(piece);
                 var changes = piece.verb().changesRows() && request.kind() != Request.Kind.QUERY;
-                if (changes && !changed && piece.calls().contains("changes")) throw new RefusedException(CHANGES);
+                if ((changes || request.exact().isPresent())
+                        && !changed
+                        && piece.calls().contains("changes")) throw new RefusedException(CHANGES);
                 changed |= changes;
             }
+        }
+    }
+
+    /// Refuses what would end a transaction of several calls, or could not be rolled back with it (T6).
+    private static void checkInTransaction(SqlStatement statement) {
+        var verb = statement.verb();
+        var ofSavepoint = verb == Verb.SAVEPOINT
+                || verb == Verb.RELEASE
+                || statement.features().contains(Feature.TO_SAVEPOINT);
+        if (verb.controlsTransaction() && !ofSavepoint) {
+            throw new RefusedException(
+                    verb + " is not allowed within a transaction: use the client's own commit or rollback");
+        }
+        if (ofSavepoint && statement.text().toLowerCase(Locale.ROOT).contains("rqlite_")) {
+            throw new RefusedException("the name of a savepoint must not contain rqlite_");
+        }
+        if (verb == Verb.VACUUM || statement.changesConnectionState()) {
+            var name =
+                    statement.pragma().map(pragma -> "PRAGMA " + pragma.name()).orElse("VACUUM");
+            throw new RefusedException(name + " is not allowed within a transaction: send it before or afterwards");
         }
     }
 

@@ -40,11 +40,12 @@ final class DraftWatch implements Runnable {
     /// @param writer the drafter's connection
     /// @param writerWaits whether the log must be applied now
     /// @param freeBytes of this node's disk
-    DraftWatch(Writer writer, BooleanSupplier writerWaits, LongSupplier freeBytes) {
+    /// @param freeBytesBefore when the draft began
+    DraftWatch(Writer writer, BooleanSupplier writerWaits, LongSupplier freeBytes, long freeBytesBefore) {
         this.writer = writer;
         this.writerWaits = writerWaits;
         this.freeBytes = freeBytes;
-        freeBytesBefore = freeBytes.getAsLong();
+        this.freeBytesBefore = freeBytesBefore;
     }
 
     /// The part of a request's room that may be dirty pages in SQLite's cache, which no disk shows yet.

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import org.rqlite.api.StatementResult;
 import org.rqlite.engine.log.ConnectionState;
 import org.rqlite.engine.sql.ScriptCache;
 
@@ -27,7 +28,7 @@ final class Drafter implements AutoCloseable {
     Drafter(EngineConfig config, ScriptCache scripts, Writer original) {
         this.original = original;
         schemaVersion = original.schema().version();
-        settings = original.state().withLastInsertId(0);
+        settings = original.state().settings();
         writer = Writer.open(config, settings);
         writer.run("BEGIN IMMEDIATE");
         writer.raise(original.level());
@@ -41,7 +42,7 @@ final class Drafter implements AutoCloseable {
         return !spent
                 && original.schema().version() == schemaVersion
                 && original.level() == writer.level()
-                && original.state().withLastInsertId(0).equals(settings);
+                && original.state().settings().equals(settings);
     }
 
     SmallWrites smallWrites() {
@@ -53,8 +54,54 @@ final class Drafter implements AutoCloseable {
         }
     }
 
-    DraftWatch watch(BooleanSupplier writerWaits, LongSupplier freeBytes) {
-        return new DraftWatch(writer, writerWaits, freeBytes);
+    DraftWatch watch(BooleanSupplier writerWaits, LongSupplier freeBytes, long freeBytesBefore) {
+        return new DraftWatch(writer, writerWaits, freeBytes, freeBytesBefore);
+    }
+
+    /// Begins a draft that stays open between requests, until [#end].
+    void begin() {
+        spent = true;
+        roomBytes = 0;
+        runner.begin(original.counters().lastInsertId());
+        writer.beginStatistics();
+        writer.run("SAVEPOINT rqlite_transaction");
+    }
+
+    /// Keeps what an open draft holds, and forgets its savepoints.
+    void keep() {
+        writer.run("RELEASE rqlite_transaction");
+        writer.run("SAVEPOINT rqlite_transaction");
+    }
+
+    /// Runs a request of one text in an open draft.
+    ///
+    /// @return its result, unless the draft is of no further use
+    TransactionDraft.Outcome step(DraftRequest request, DraftWatch watch) {
+        var stop = run(request, watch);
+        if (stop.isPresent()) return new TransactionDraft.Outcome.Stopped(stop.get());
+        var result = writer.refusal()
+                .<StatementResult>map(why -> why)
+                .orElse(runner.results().getFirst());
+        if (result instanceof StatementResult.Failed failed
+                && (runner.wasRestarted() || writer.refusal().isPresent()))
+            return new TransactionDraft.Outcome.Undone(failed);
+        return new TransactionDraft.Outcome.Ran(result);
+    }
+
+    boolean leavesTraces(DraftRequest request) {
+        return runner.leavesTraces(request.request());
+    }
+
+    /// Whether a commit can neither fail nor change what the statements have left.
+    boolean commitsAsDrafted() {
+        return !writer.schema().virtualTables()
+                && !(settings.foreignKeys() && writer.schema().deferredConstraints());
+    }
+
+    /// Rolls an open draft back in order. Otherwise the drafter must be closed.
+    void end() {
+        runner.rollBack();
+        spent = false;
     }
 
     /// Drafts as many of the requests as fit into a short time, and the first one however long it takes. Only the

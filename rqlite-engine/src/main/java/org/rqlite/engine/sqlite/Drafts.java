@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.rqlite.api.Halt;
@@ -28,7 +29,9 @@ public final class Drafts {
     private final Path wal;
     private final ReentrantLock turn = new ReentrantLock(true);
     private final AtomicLong changes = new AtomicLong(); // of the database, counted
+    private final TransactionDraft open = new TransactionDraft(this); // guarded by turn
     private volatile boolean writerWaits;
+    private volatile long writerWaitsSinceNanos;
     private volatile @Nullable Known known;
     private @Nullable Drafter drafter; // guarded by turn; a follower never opens one
     private @Nullable Ticker ticker; // guarded by turn
@@ -70,39 +73,85 @@ public final class Drafts {
     /// @return which of them may enter the log, or why the first must not
     /// @throws BrokenDatabaseException if this node's database or disk is damaged
     public Draft run(List<DraftRequest> requests) {
-        turn.lock();
-        try {
-            if (closed) return new Draft.Stopped("stopped: the node is stopping");
-            var walBytes = Files.size(wal);
-            var draft = draft(requests);
+        return inTurn(new Draft.Stopped("stopped: the node is stopping"), _ -> {
+            open.end();
+            var walBytes = walBytes();
+            var used = fitDrafter();
+            var before = changes.get();
+            var draft = watched(used, freeBytes(), watch -> used.run(requests, watch, () -> changes.get() == before));
+            if (!used.isFit()) closeDrafter();
             shrinkWal(walBytes);
             return draft;
-        } catch (SqliteException e) {
-            ResultCodes.haltIfBroken(e);
-            throw new IllegalStateException("a draft failed, code=" + e.code() + " error=" + e.getMessage(), e);
-        } catch (IOException e) {
-            throw new BrokenDatabaseException(Halt.Reason.DISK, "a draft failed, error=" + e.getMessage());
+        });
+    }
+
+    /// What is done with the draft of transactions.
+    @FunctionalInterface
+    public interface Work<T> {
+        /// Does it.
+        T run(TransactionDraft draft) throws IOException;
+    }
+
+    /// Does some work while the writer does not. Blocks the caller, which must be a platform thread (A13).
+    ///
+    /// @param ifClosed returned in its place if the node is stopping
+    /// @throws BrokenDatabaseException if this node's database or disk is damaged
+    public <T> T inTurn(T ifClosed, Work<T> work) {
+        turn.lock();
+        try {
+            return closed ? ifClosed : checked(work);
         } finally {
             turn.unlock();
         }
     }
 
-    private Draft draft(List<DraftRequest> requests) {
-        if (ticker == null) ticker = Ticker.start("draft-watch");
-        var used = fitDrafter();
-        var watch = used.watch(() -> writerWaits, wal.toFile()::getUsableSpace);
-        var before = changes.get();
-        ticker.set(watch);
+    private <T> T checked(Work<T> work) {
         try {
-            return used.run(requests, watch, () -> changes.get() == before);
-        } finally {
-            ticker.clear();
-            watch.endRequest();
-            if (!used.isFit()) closeDrafter();
+            return work.run(open);
+        } catch (SqliteException e) {
+            ResultCodes.haltIfBroken(e);
+            throw new IllegalStateException("a draft failed, code=" + e.code() + " error=" + e.getMessage(), e);
+        } catch (IOException e) {
+            throw new BrokenDatabaseException(Halt.Reason.DISK, "a draft failed, error=" + e.getMessage());
         }
     }
 
-    private Drafter fitDrafter() {
+    /// The fence after all that is applied and committed. Any thread.
+    public long fence() {
+        return original.get().state().fence();
+    }
+
+    /// Whether the draft of transactions is open. Any thread.
+    public boolean isOpen() {
+        return open.isOpen();
+    }
+
+    <T> T watched(Drafter used, long freeBytesBefore, Function<DraftWatch, T> work) {
+        if (ticker == null) ticker = Ticker.start("draft-watch");
+        var watch = used.watch(this::holdsWriterUp, this::freeBytes, freeBytesBefore);
+        ticker.set(watch);
+        try {
+            return work.apply(watch);
+        } finally {
+            ticker.clear();
+            watch.endRequest();
+        }
+    }
+
+    /// A draft that is about to end is let: to stop it costs a new connection.
+    boolean holdsWriterUp() {
+        return writerWaits && System.nanoTime() - writerWaitsSinceNanos > Ticker.TICK_NANOS / 2;
+    }
+
+    long walBytes() throws IOException {
+        return Files.size(wal);
+    }
+
+    long freeBytes() {
+        return wal.toFile().getUsableSpace();
+    }
+
+    Drafter fitDrafter() {
         if (drafter != null && drafter.isFit()) return drafter;
         closeDrafter();
         var writer = original.get();
@@ -116,7 +165,7 @@ public final class Drafts {
 
     /// Gives back the room of the pages that a draft has spilled. They lie behind the last commit, where no reader
     /// looks, and SQLite holds no locks on this file.
-    private void shrinkWal(long bytes) throws IOException {
+    void shrinkWal(long bytes) throws IOException {
         if (Files.size(wal) <= bytes) return;
         try (var channel = FileChannel.open(wal, StandardOpenOption.WRITE)) {
             channel.truncate(bytes);
@@ -124,13 +173,15 @@ public final class Drafts {
     }
 
     /// Keeps drafts from beginning until [#resume], but does not interrupt one: a snapshot can wait, and a long draft
-    /// would never end otherwise.
+    /// would never end otherwise. The draft of transactions is rolled back.
     ///
     /// @param patience the longest wait for a draft that runs
     /// @return false if it still runs; then `resume` must not be called
     public boolean pause(Duration patience) {
         try {
-            return turn.tryLock(patience.toNanos(), TimeUnit.NANOSECONDS);
+            if (!turn.tryLock(patience.toNanos(), TimeUnit.NANOSECONDS)) return false;
+            endOpenDraft();
+            return true;
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return false;
@@ -145,9 +196,25 @@ public final class Drafts {
     /// Ends the draft that runs, and keeps others from beginning until [#resume].
     void interrupt() {
         if (!turn.tryLock()) {
+            writerWaitsSinceNanos = System.nanoTime();
             writerWaits = true;
             turn.lock();
             writerWaits = false;
+        }
+        endOpenDraft();
+    }
+
+    /// Called by whoever has just taken the turn from the drafts (T2).
+    private void endOpenDraft() {
+        if (!open.isOpen()) return;
+        try {
+            var _ = checked(draft -> {
+                draft.end();
+                return true;
+            });
+        } catch (RuntimeException e) {
+            turn.unlock();
+            throw e;
         }
     }
 

@@ -56,6 +56,7 @@ final class GroupApplier {
         }
         runner.end(); // not after a failure: the node's last message names the statement
         writer.checkNotStopped(); // an interruption may have passed for the failure of a request
+        writer.publishFence();
         return results;
     }
 
@@ -64,6 +65,7 @@ final class GroupApplier {
     private List<RequestResult> applyGroup(List<LoggedRequest> requests) {
         var insertId = writer.counters().lastInsertId();
         var rows = writer.counters().rowsAffected();
+        var fence = writer.fence();
         var results = new ArrayList<RequestResult>();
         var bytes = 0L;
         var begun = System.nanoTime();
@@ -74,18 +76,19 @@ final class GroupApplier {
             if (!results.isEmpty() && (bytes > GROUP_SIZE_MAX || isolated(request))) break;
             var result = runner.inGroup(request);
             if (result.isEmpty()) {
-                giveUp(insertId, rows);
+                giveUp(insertId, rows, fence);
                 return applyAround(requests, results.size());
             }
             results.add(result.get());
             if (results.size() >= groupRequestsMax || System.nanoTime() - begun > GROUP_NANOS_MAX) break;
         }
         if (writer.attempt("COMMIT").isEmpty()) return results;
-        giveUp(insertId, rows);
+        giveUp(insertId, rows, fence);
         return requests.subList(0, results.size()).stream().map(runner::alone).toList();
     }
 
-    private void giveUp(long insertId, long rows) {
+    private void giveUp(long insertId, long rows, long fence) {
+        writer.fence(fence);
         writer.attempt("ROLLBACK"); // fails if SQLite did it before
         writer.schema().invalidate();
         writer.statisticsRolledBack();

@@ -15,6 +15,7 @@ final class ReadLimit {
     private final Cancellation cancellation;
     private volatile boolean abandoned;
     private volatile @Nullable Cancellation other;
+    private volatile @Nullable Reader elsewhere;
 
     private ReadLimit(long nanosMax, long begunNanos, Cancellation cancellation) {
         this.nanosMax = nanosMax;
@@ -48,6 +49,17 @@ final class ReadLimit {
     ReadLimit alsoBy(Cancellation second) {
         other = second;
         return this;
+    }
+
+    /// The read runs on another connection than that of its thread.
+    void runsOn(@Nullable Reader reader) {
+        elsewhere = reader;
+    }
+
+    /// Interrupts that connection if the read must stop.
+    void interruptElsewhere() {
+        var reader = elsewhere;
+        if (reader != null) reader.interruptIfStopped();
     }
 
     /// The same limit for an attempt that can be abandoned without stopping the request.

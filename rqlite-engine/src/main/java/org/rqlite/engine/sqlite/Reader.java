@@ -5,6 +5,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -16,6 +17,7 @@ import org.rqlite.api.OverloadedException;
 import org.rqlite.api.Request;
 import org.rqlite.api.ResultSink;
 import org.rqlite.api.Statement;
+import org.rqlite.engine.log.LoggedRequest;
 import org.rqlite.engine.sql.Rebuild;
 import org.rqlite.engine.sql.ScriptCache;
 import org.rqlite.engine.sql.SqlStatement;
@@ -27,6 +29,7 @@ import org.rqlite.engine.sql.Verb;
 final class Reader implements AutoCloseable {
     private static final Logger LOG = System.getLogger(Reader.class.getName());
     private static final String READS_SCHEMA = "SELECT count(*) FROM sqlite_schema";
+    private static final String BEGINS_READING = "SELECT 1 FROM sqlite_schema LIMIT 1";
     private static final String FEWER = "; select fewer or smaller values";
     private static final int TOO_BIG = 18; // SQLITE_TOOBIG
     private static final Set<String> MAKE_BLOBS = Set.of("zeroblob", "randomblob");
@@ -46,6 +49,7 @@ final class Reader implements AutoCloseable {
     private final int valueSizeMax;
     private final DamageCheck damage;
     private final BooleanSupplier foreignKeys; // the writer's setting
+    private @Nullable RequestFunctions functions; // of a pin, whose reads must be repeatable
     private ReadLimit limit = ReadLimit.NONE; // of the request that runs; written under this object's monitor
     private boolean qualified; // of the request that runs
     private @Nullable Exact exact; // likewise
@@ -140,6 +144,43 @@ final class Reader implements AutoCloseable {
             limitBy(ReadLimit.NONE);
             if (request.transaction()) endTransaction();
         }
+    }
+
+    /// Stays with the present state of the database until [#unpin].
+    void pin() {
+        if (functions == null) functions = RequestFunctions.install(connection);
+        connection.run("BEGIN");
+        var first = statements.take(BEGINS_READING);
+        try {
+            first.execute(SqliteStatement.NO_VALUES);
+        } finally {
+            statements.give(BEGINS_READING, first);
+        }
+    }
+
+    /// Answers a request of one text in the exact form from the pinned state, with the request's time and seed.
+    ///
+    /// @return false if SQLite has let the state go, as it does after some errors
+    boolean readPinned(LoggedRequest request, ReadLimit requestLimit, ResultSink results) {
+        Objects.requireNonNull(functions).begin(request.timeMillis(), request.seed());
+        limitBy(requestLimit);
+        qualified = false;
+        exact = request.exact().orElseThrow();
+        try {
+            if (read(request.statements().getFirst(), results)) return true;
+        } finally {
+            limitBy(ReadLimit.NONE);
+        }
+        try {
+            connection.run("BEGIN"); // succeeds only outside of a transaction
+            return false;
+        } catch (SqliteException e) {
+            return e.primaryCode() == ResultCodes.ERROR;
+        }
+    }
+
+    void unpin() {
+        endTransaction();
     }
 
     /// Writes the database down as SQL text, from one state of it.
@@ -375,5 +416,6 @@ final class Reader implements AutoCloseable {
     public void close() {
         statements.close();
         connection.close();
+        if (functions != null) functions.close();
     }
 }

@@ -124,6 +124,16 @@ final class ReaderPool implements AutoCloseable {
         put(new Read.Task(work)).await();
     }
 
+    /// The same within a client's limit.
+    void run(Work work, ReadLimit limit) {
+        put(new Read.Task(work, limit, new CompletableFuture<>())).await();
+    }
+
+    /// Opens a connection that is no part of the pool. The caller closes it.
+    Reader openExtra() {
+        return Reader.openExtra(config, scripts, foreignKeys, largeValues);
+    }
+
     /// Runs a read without waiting for its end.
     ///
     /// @return fails as [#read] does
@@ -335,6 +345,7 @@ final class ReaderPool implements AutoCloseable {
         void interruptIfStopped() {
             var open = reader;
             if (open != null) open.interruptIfStopped();
+            running.interruptElsewhere();
         }
 
         private void work() {
@@ -401,7 +412,7 @@ final class ReaderPool implements AutoCloseable {
         private void run(ReadLimit limit, Consumer<Reader> work) {
             var open = reader;
             if (open == null) {
-                open = Reader.openExtra(config, scripts, foreignKeys, largeValues);
+                open = openExtra();
                 reader = open;
             }
             running = limit;

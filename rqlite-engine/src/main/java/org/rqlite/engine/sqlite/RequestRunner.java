@@ -10,6 +10,7 @@ import org.rqlite.api.Statement;
 import org.rqlite.api.StatementResult;
 import org.rqlite.api.StatementResult.Failed;
 import org.rqlite.engine.log.LoggedRequest;
+import org.rqlite.engine.log.LoggedTransaction;
 import org.rqlite.engine.log.RequestResult;
 import org.rqlite.engine.sql.ScriptCache;
 import org.rqlite.engine.sql.SqlStatement;
@@ -27,11 +28,13 @@ final class RequestRunner {
     private final Writer writer;
     private final ScriptCache scripts;
     private final TextRunner texts;
+    private final TransactionRunner transactions;
 
     RequestRunner(Writer writer, ScriptCache scripts) {
         this.writer = writer;
         this.scripts = scripts;
         texts = new TextRunner(writer, scripts);
+        transactions = new TransactionRunner(writer, scripts, texts);
     }
 
     /// No request runs.
@@ -43,18 +46,18 @@ final class RequestRunner {
     ///
     /// @return empty if the whole transaction must be given up: this request needs to run alone
     Optional<RequestResult> inGroup(LoggedRequest request) {
+        if (transactions.refuses(request)) return Optional.of(LoggedTransaction.REFUSED);
         begin(request);
         if (request.transaction()) writer.run("SAVEPOINT rqlite_request");
+        var kept = new Compiled.Kept(writer.statements());
         var results = new ArrayList<StatementResult>();
-        for (var text : request.statements()) {
+        if (request.drafted().isPresent()) results.add(transactions.run(request, kept));
+        for (var text : plainTexts(request)) {
             if (text.sql().isEmpty()) continue;
-            var result = texts.run(text, request.kind(), new Compiled.Kept(writer.statements()), false);
-            if (writer.rolledBack()
-                    || writer.refusal().isPresent()
-                    || writer.steps().reached()) return Optional.empty();
-            results.add(result);
-            if (stops(request, result)) break;
+            results.add(texts.run(text, request.kind(), kept, false));
+            if (isTroubled() || failed(request, results)) break;
         }
+        if (isTroubled()) return Optional.empty();
         if (request.transaction()) {
             if (failed(request, results)) {
                 writer.run("ROLLBACK TO rqlite_request");
@@ -64,11 +67,23 @@ final class RequestRunner {
             }
             writer.run("RELEASE rqlite_request");
         }
-        return Optional.of(new RequestResult.Answered(results));
+        return Optional.of(transactions.stir(request, new RequestResult.Answered(results)));
+    }
+
+    /// The texts that are not those of a drafted transaction.
+    private static List<Statement> plainTexts(LoggedRequest request) {
+        return request.drafted().isPresent() ? List.of() : request.statements();
+    }
+
+    private boolean isTroubled() {
+        return writer.rolledBack()
+                || writer.refusal().isPresent()
+                || writer.steps().reached();
     }
 
     /// Runs a request in its own right, with statements compiled for it: what it answers is final (S6).
     RequestResult alone(LoggedRequest request) {
+        if (transactions.refuses(request)) return LoggedTransaction.REFUSED;
         var touches = mayTouchShadowTable(request);
         if (touches) writer.reconnectVirtualTables();
         begin(request);
@@ -81,7 +96,7 @@ final class RequestRunner {
         if (has(request, statement -> statement.features().contains(Feature.TEMPORARY))) writer.dropTemporary();
         if (has(request, statement -> statement.verb() == Verb.PRAGMA)) writer.readState();
         if (touches || mayHaveUndone(request, result) || mayTouchShadowTable(request)) writer.reconnectVirtualTables();
-        return result;
+        return transactions.stir(request, result);
     }
 
     /// A virtual table does not notice that its shadow tables change, unless it has only just been connected.
@@ -93,6 +108,9 @@ final class RequestRunner {
     private boolean mayHaveUndone(LoggedRequest request, RequestResult result) {
         return !(result instanceof RequestResult.Answered(var results))
                 || results.stream().anyMatch(Failed.class::isInstance)
+                || request.drafted()
+                        .filter(drafted -> drafted.steps().stream().anyMatch(LoggedTransaction.Step::fails))
+                        .isPresent()
                 || has(request, statement -> statement.verb() == Verb.ROLLBACK);
     }
 
@@ -106,7 +124,9 @@ final class RequestRunner {
         writer.run("BEGIN IMMEDIATE");
         writer.clearTrouble();
         var results = new ArrayList<StatementResult>();
-        for (var text : request.statements()) {
+        if (request.drafted().isPresent())
+            results.add(transactions.run(request, new Compiled.Fresh(writer.connection())));
+        for (var text : plainTexts(request)) {
             if (text.sql().isEmpty()) continue;
             var result = endsTransaction(text) ? ENDS_TRANSACTION : runAlone(text, request.kind(), false);
             results.add(writer.refusal().<StatementResult>map(why -> why).orElse(result));

@@ -12,18 +12,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rqlite.api.BackupSink;
 import org.rqlite.api.Diagnostic;
 import org.rqlite.api.Halt;
-import org.rqlite.api.OverloadedException;
 import org.rqlite.api.Request;
 import org.rqlite.api.ResultSink;
 import org.rqlite.api.Statement;
@@ -48,6 +45,7 @@ public final class SqliteEngine implements AutoCloseable {
     private final ScriptCache scripts;
     private final StatementGate gate;
     private final Drafts drafts;
+    private final CurrentReaders readers;
     private final int groupRequestsMax;
     private final ReentrantLock swapping = new ReentrantLock(); // held while they are exchanged
     private volatile Connections connections; // of the file in use; written by the apply thread
@@ -64,6 +62,7 @@ public final class SqliteEngine implements AutoCloseable {
         gate = new StatementGate(scripts, () -> level);
         connections = Connections.open(config, scripts, state, groupRequestsMax);
         drafts = new Drafts(config, scripts, () -> connections.writer());
+        readers = new CurrentReaders(config, () -> connections, this::settled);
     }
 
     /// Exchanges the file while nothing has it open.
@@ -194,7 +193,7 @@ public final class SqliteEngine implements AutoCloseable {
     /// @throws org.rqlite.api.OverloadedException if it could not be found out
     public long size(Rebuild rebuild, long enough) {
         var size = new AtomicLong();
-        copying("looking for room", (reader, limit) -> size.set(reader.size(rebuild, enough, limit)));
+        readers.work("looking for room", (reader, limit) -> size.set(reader.size(rebuild, enough, limit)));
         return size.get();
     }
 
@@ -215,7 +214,7 @@ public final class SqliteEngine implements AutoCloseable {
     /// @param results called from another thread; may block
     /// @param cancellation fails the statement that runs, and those after it
     public void query(Request request, ResultSink results, Cancellation cancellation) {
-        onReaders(readers -> readers.read(request, results, cancellation));
+        readers.query(request, results, cancellation);
     }
 
     /// Writes the database down as SQL text, from one state of it, on a reader's connection. Blocks until the last
@@ -226,7 +225,7 @@ public final class SqliteEngine implements AutoCloseable {
     /// @throws org.rqlite.api.OverloadedException if too many reads wait, or the text ends before its end
     /// @throws org.rqlite.api.SinkClosedException if `sink` threw it
     public void dump(Set<String> tables, BackupSink sink) {
-        copying("backup", (reader, limit) -> reader.dump(tables, limit, sink));
+        readers.work("backup", (reader, limit) -> reader.dump(tables, limit, sink));
     }
 
     /// Writes one state of the database into a new file without gaps, on a reader's connection. Blocks.
@@ -235,7 +234,7 @@ public final class SqliteEngine implements AutoCloseable {
     /// @param cancellation stops it
     /// @throws org.rqlite.api.OverloadedException if too many reads wait, or the file could not be written
     public void vacuumInto(Path file, Cancellation cancellation) {
-        copying("backup", (reader, limit) -> reader.vacuumInto(file, limit.alsoBy(cancellation)));
+        readers.work("backup", (reader, limit) -> reader.vacuumInto(file, limit.alsoBy(cancellation)));
     }
 
     /// Names of indexes that only this SQLite reads right, see [PlatformIndexes].
@@ -243,7 +242,7 @@ public final class SqliteEngine implements AutoCloseable {
     /// @return sorted; almost always none
     public List<String> platformIndexes() {
         var names = new ArrayList<String>();
-        copying("backup", (reader, _) -> names.addAll(reader.platformIndexes()));
+        readers.work("backup", (reader, _) -> names.addAll(reader.platformIndexes()));
         return names;
     }
 
@@ -253,63 +252,35 @@ public final class SqliteEngine implements AutoCloseable {
     /// @throws org.rqlite.api.OverloadedException if it could not be found out
     public boolean isBlank() {
         var blank = new AtomicBoolean();
-        copying("reading the schema", (reader, _) -> blank.set(reader.isBlank()));
+        readers.work("reading the schema", (reader, _) -> blank.set(reader.isBlank()));
         return blank.get();
     }
 
-    // a reader's trouble is not the writer's: the node goes on
-    private void copying(String what, ReaderPool.Work work) {
-        onReaders(readers -> readers.run((reader, limit) -> {
-            try {
-                work.run(reader, limit);
-            } catch (SqliteException e) {
-                config.damage().notice(e);
-                var stopped = e.primaryCode() == ResultCodes.INTERRUPT;
-                throw new OverloadedException(what + " failed: " + (stopped ? limit.reason() : e.getMessage()));
-            }
-        }));
+    /// Does some work with the pin of a transaction, on a reader's thread. Blocks until its end.
+    ///
+    /// @param owner of the pin, until it releases it
+    /// @param timeMax for the work; zero for no limit
+    /// @throws org.rqlite.api.OverloadedException if too many reads wait; nothing was run
+    public void pinned(Object owner, Duration timeMax, Cancellation cancellation, Pins.Work work) {
+        readers.use(used -> {
+            used.pins().awaitAdmission(owner);
+            used.readers().run((_, limit) -> used.pins().use(owner, limit, work), ReadLimit.of(timeMax, cancellation));
+        });
     }
 
-    private void onReaders(Consumer<ReaderPool> read) {
-        while (true) {
-            var used = connections;
-            try {
-                read.accept(used.readers());
-                return;
-            } catch (ReadersClosedException e) {
-                // nothing was run: once another file has taken this one's place, it answers
-                if (used.equals(settled())) throw new OverloadedException("the node is stopping");
-            }
-        }
+    /// The pins on the file that is in use.
+    public Pins pins() {
+        return connections.pins();
     }
 
-    /// The same without blocking.
+    /// Answers a read without blocking.
     ///
     /// @param request let pass by the gate
     /// @param results called from another thread; may block
     /// @param cancellation fails the statement that runs, and those after it
     /// @return fails as [#query] does; completed on a reader's thread
     public CompletableFuture<Boolean> start(Request request, ResultSink results, Cancellation cancellation) {
-        return connections.readers().start(request, results, cancellation).exceptionallyCompose(error -> {
-            var cause = error instanceof CompletionException ? error.getCause() : error;
-            return cause instanceof ReadersClosedException
-                    ? again(request, results, cancellation)
-                    : CompletableFuture.failedFuture(error);
-        });
-    }
-
-    /// Nothing was run: while another file takes this one's place a thread waits for it.
-    private CompletableFuture<Boolean> again(Request request, ResultSink results, Cancellation cancellation) {
-        var done = new CompletableFuture<Boolean>();
-        var _ = Thread.ofVirtual().name("read-again").start(() -> {
-            try {
-                query(request, results, cancellation);
-                done.complete(true);
-            } catch (RuntimeException e) {
-                done.completeExceptionally(e);
-            }
-        });
-        return done;
+        return readers.start(request, results, cancellation);
     }
 
     /// Stops reads that run for long. Any thread; does not wait for them.
@@ -367,7 +338,7 @@ public final class SqliteEngine implements AutoCloseable {
                     && content.ageNanos() > config.readTimeMax().toNanos()) {
                 endContentRead();
             }
-            lastCheckpointBusy = !used.writer().checkpoint();
+            lastCheckpointBusy = !used.pins().without(used.writer()::checkpoint);
             return lastCheckpointBusy ? new Checkpoint.Busy() : new Checkpoint.Done();
         });
     }

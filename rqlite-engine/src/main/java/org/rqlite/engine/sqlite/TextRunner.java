@@ -197,6 +197,7 @@ final class TextRunner {
             if (statement.verb().changesSchema() || analyzes) writer.schema().invalidate();
             if (statement.verb().changesSchema() || analyzes) writer.statisticsChanged(analyzes);
             if (statement.verb() == Verb.ROLLBACK) writer.statisticsRolledBack();
+            if (statement.verb() == Verb.ROLLBACK && exact != null) writer.schemaRolledBack();
             if (vacuum) writer.connection().limit(SqliteConnection.Limit.ATTACHED, 0);
         }
     }

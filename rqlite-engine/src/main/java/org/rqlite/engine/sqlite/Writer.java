@@ -32,6 +32,7 @@ final class Writer implements AutoCloseable {
     private static final int FLUSHES_VIRTUAL_TABLES = 4;
     private static final int RECONNECTS_VIRTUAL_TABLES = 4;
     private static final int REFUSES_LOCAL_TABLES = 4;
+    private static final int KEEPS_FENCE = 4;
 
     // or a request would be charged for loading it
     private static final String LOADS_SCHEMA = "SELECT count(*) FROM sqlite_schema";
@@ -47,6 +48,7 @@ final class Writer implements AutoCloseable {
     private final SchemaFacts schema;
     private final LocalTables localTables;
     private volatile ConnectionState state; // read by any thread; its last id is the one before the first request
+    private long fence; // after the last request; that of `state` is the one after the last commit
     private boolean rolledBack; // a whole transaction, by SQLite or by us
     private long rollbacks; // how often that has happened
     private Optional<Failed> refusal = Optional.empty(); // of what the last statement did
@@ -61,6 +63,7 @@ final class Writer implements AutoCloseable {
         this.damage = damage;
         this.connection = connection;
         this.state = state;
+        fence = state.fence();
         statements = new StatementCache(connection);
         functions = RequestFunctions.install(connection);
         counters = Counters.install(connection, statements);
@@ -136,6 +139,19 @@ final class Writer implements AutoCloseable {
 
     ConnectionState state() {
         return level < KEEPS_LAST_INSERT_ID ? state : state.withLastInsertId(counters.lastInsertId());
+    }
+
+    long fence() {
+        return fence;
+    }
+
+    void fence(long next) {
+        if (level >= KEEPS_FENCE) fence = next;
+    }
+
+    /// All requests so far are committed: whoever reads this fence and then the database sees them (T1).
+    void publishFence() {
+        state = state.withFence(fence);
     }
 
     Optional<Applying> applying() {
@@ -265,6 +281,11 @@ final class Writer implements AutoCloseable {
         if (statisticsChanged) readSchemaAnew();
     }
 
+    /// After a rollback to a savepoint, which may have taken back a change of the schema.
+    void schemaRolledBack() {
+        if (statisticsChanged) schema.invalidate();
+    }
+
     /// With samples of values the planner calls functions while it compiles, and a kept plan would remember what they
     /// said.
     private void dropSamples() {
@@ -324,7 +345,8 @@ final class Writer implements AutoCloseable {
                 number("PRAGMA foreign_keys") == 1,
                 number("PRAGMA recursive_triggers") == 1,
                 number("SELECT 'a' LIKE 'A'") == 0, // this setting has no query
-                state.lastInsertId());
+                state.lastInsertId(),
+                state.fence());
     }
 
     /// Whether SQLITE_FULL may mean that AUTOINCREMENT has used up its numbers, which every node meets

@@ -38,7 +38,15 @@ class EntryCodecPropertyTest {
 
         var stamped = batch.requests().stream()
                 .map(r -> new LoggedRequest(
-                        r.kind(), r.statements(), r.transaction(), time, seed, r.stepBudget(), r.key(), r.exact()))
+                        r.kind(),
+                        r.statements(),
+                        r.transaction(),
+                        time,
+                        seed,
+                        r.stepBudget(),
+                        r.key(),
+                        r.exact(),
+                        r.drafted()))
                 .toList();
         assertThat(EntryCodec.decode(ByteBuffer.wrap(EntryCodec.batch(encoded))))
                 .isEqualTo(new Entry.Batch(stamped));

@@ -71,11 +71,11 @@ class EntryCodecTest {
     @Test
     void s5RecordOfALaterVersionNamesTheVersionNeeded() {
         var bytes = RecordCodec.encode(record());
-        bytes[0] = 5;
+        bytes[0] = 6;
 
         assertThatThrownBy(() -> RecordCodec.decode(bytes))
                 .isInstanceOf(UnknownEntryException.class)
-                .hasMessage("record of version 5 needs a later release, this one knows version 4");
+                .hasMessage("record of version 6 needs a later release, this one knows version 5");
     }
 
     @Test

@@ -55,6 +55,15 @@ final class RandomEntries {
     }
 
     LoggedRequest request() {
+        if (random.nextInt(5) == 0) {
+            var statements = some(0, 4, this::statement);
+            var steps = statements.stream()
+                    .map(_ -> new LoggedTransaction.Step(
+                            random.nextLong(), random.nextLong(), random.nextLong(), random.nextBoolean()))
+                    .toList();
+            return LoggedRequest.commit(
+                    statements, new LoggedTransaction(random.nextLong(), random.nextLong(), steps), 1000, key());
+        }
         return new LoggedRequest(
                 KINDS.get(random.nextInt(KINDS.size())),
                 some(0, 4, this::statement),
@@ -64,7 +73,8 @@ final class RandomEntries {
                 1 + (random.nextLong() >>> random.nextInt(2, 63)),
                 key(),
                 Optional.of(new Exact(random.nextLong(), random.nextInt(1000), false))
-                        .filter(_ -> random.nextBoolean()));
+                        .filter(_ -> random.nextBoolean()),
+                Optional.empty());
     }
 
     private Optional<LoggedKey> key() {

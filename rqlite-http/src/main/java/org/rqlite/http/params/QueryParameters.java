@@ -129,6 +129,16 @@ public final class QueryParameters {
         return new ReadPolicy(level(), bound, has("freshness_strict"), wait);
     }
 
+    /// The read policy of a transaction, whose level is `linearizable` unless one is given.
+    ///
+    /// @return for its beginning
+    public ReadPolicy transactionPolicy() {
+        var given = readPolicy(Request.Kind.QUERY);
+        if (has("level")) return given;
+        return new ReadPolicy(
+                ConsistencyLevel.LINEARIZABLE, given.freshness(), given.strict(), given.linearizableTimeout());
+    }
+
     private ConsistencyLevel level() {
         return switch (text("level").toLowerCase(Locale.ROOT)) {
             case "none" -> ConsistencyLevel.NONE;

@@ -28,6 +28,12 @@ public enum ErrorCode {
     KEY_REUSED(409),
     /// It was cancelled or ran out of time.
     STOPPED(409),
+    /// Another write has changed a result of its transaction.
+    CONFLICT(409),
+    /// Its transaction is not open.
+    LOST(410),
+    /// Other transactions are in the way.
+    BUSY(503),
     /// Its commit has failed.
     FAILED(409),
     /// It is never allowed.
@@ -48,6 +54,9 @@ public enum ErrorCode {
     public static ErrorCode of(DatabaseException fault) {
         if (fault.isStopped()) return STOPPED;
         return switch (fault) {
+            case OverloadedException overload when overload.isBusy() -> BUSY;
+            case TransactionFailedException failure when failure.isConflict() -> CONFLICT;
+            case TransactionFailedException failure when failure.isLost() -> LOST;
             case LeaderNotFoundException _,
                     NotLeaderException _,
                     NotOpenException _,
@@ -75,6 +84,10 @@ public enum ErrorCode {
     /// @return true for the two codes of keys
     public boolean isOfKey() {
         return this == KEY_EXPIRED || this == KEY_REUSED;
+    }
+
+    boolean leavesTransactionOpen() {
+        return this != CONFLICT && this != LOST && this != FAILED && this != UNKNOWN;
     }
 
     String text() {

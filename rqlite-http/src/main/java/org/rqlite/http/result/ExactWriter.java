@@ -4,12 +4,14 @@ package org.rqlite.http.result;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.rqlite.api.Changes;
 import org.rqlite.api.Column;
 import org.rqlite.api.DatabaseException;
 import org.rqlite.api.RefusedException;
 import org.rqlite.api.Row;
 import org.rqlite.api.Served;
+import org.rqlite.api.TransactionCall;
 import org.rqlite.http.json.JsonWriter;
 
 /// Writes an answer in the exact form: each value in its own storage class, whatever its column's type.
@@ -25,6 +27,8 @@ public final class ExactWriter implements AnswerWriter {
     private final Consumer<String> elsewhere;
     private final Supplier<Whereabouts> whereabouts;
     private final JsonWriter.Mark start;
+    private @Nullable TransactionCall call;
+    private String digest = ""; // of the result under way
     private boolean inResult;
     private boolean inRows;
     private boolean counted; // the result has rows or counters
@@ -53,12 +57,31 @@ public final class ExactWriter implements AnswerWriter {
         json.beginArray();
     }
 
+    /// The request is a call of a transaction, of which the answer tells whether it is still open.
+    ///
+    /// @param given the call
+    public void answers(TransactionCall given) {
+        call = given;
+    }
+
+    @Override
+    public void digest(String text) {
+        digest = text;
+    }
+
+    private void endResult() {
+        if (!digest.isEmpty()) member("digest", digest);
+        digest = "";
+        json.endObject();
+        inResult = false;
+    }
+
     @Override
     public void servedBy(String raftAddress) {
         elsewhere.accept(raftAddress);
     }
 
-    /// Comes only for the results of a partial answer that are not known.
+    /// Comes only for a result that is not told: of a partial answer, or of a statement that was rechecked.
     @Override
     public void executed(long lastInsertId, long rowsAffected, long elapsedNanos) {
         json.beginObject();
@@ -71,8 +94,7 @@ public final class ExactWriter implements AnswerWriter {
         if (!inResult) json.beginObject();
         member("error", message);
         member("sqlite_code", code);
-        json.endObject();
-        inResult = false;
+        endResult();
     }
 
     @Override
@@ -139,8 +161,7 @@ public final class ExactWriter implements AnswerWriter {
         endRows();
         if (!counted) member("rows_affected", 0);
         time(elapsedNanos);
-        json.endObject();
-        inResult = false;
+        endResult();
     }
 
     private void endRows() {
@@ -151,6 +172,8 @@ public final class ExactWriter implements AnswerWriter {
     @Override
     public void end(Served served, long elapsedNanos) {
         json.endArray();
+        if (!served.transaction().isEmpty()) member("tx", served.transaction());
+        if (call != null) open(!served.transaction().isEmpty());
         whereabouts(served.raftIndex());
         AnswerWriter.repetition(json, served);
         time(elapsedNanos);
@@ -174,10 +197,16 @@ public final class ExactWriter implements AnswerWriter {
         member("error", message);
         member("code", ErrorCode.of(fault).text());
         if (message.equals(FOREIGN_KEY)) member("sqlite_code", FOREIGN_KEY_CODE);
+        if (call != null && !call.action().begins()) open(ErrorCode.of(fault).leavesTransactionOpen());
         whereabouts(
                 fault instanceof RefusedException refusal ? refusal.expiredAt().orElse(0) : 0);
         json.endObject();
         return alone;
+    }
+
+    private void open(boolean isOpen) {
+        json.name("open");
+        json.value(isOpen);
     }
 
     private void whereabouts(long indexMin) {

@@ -27,6 +27,7 @@ final class Access {
             Endpoint.QUERY,
             Endpoint.REQUEST,
             Endpoint.STATEMENTS,
+            Endpoint.TX,
             Endpoint.SQL,
             Endpoint.RUNNING,
             Endpoint.STATUS,
@@ -83,7 +84,7 @@ final class Access {
     private static boolean suffice(Set<Permission> granted, Endpoint endpoint, Exchange exchange) {
         return switch (endpoint) {
             case EXECUTE -> granted.contains(Permission.EXECUTE);
-            case QUERY, STATEMENTS, SQL -> granted.contains(Permission.QUERY);
+            case QUERY, STATEMENTS, TX, SQL -> granted.contains(Permission.QUERY);
             case REQUEST -> granted.contains(Permission.EXECUTE) && granted.contains(Permission.QUERY);
             case BACKUP -> granted.contains(Permission.BACKUP);
             case LOAD, BOOT -> granted.contains(Permission.LOAD);

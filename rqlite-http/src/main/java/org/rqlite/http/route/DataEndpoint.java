@@ -25,6 +25,7 @@ import org.rqlite.api.SinkClosedException;
 import org.rqlite.api.StaleReadException;
 import org.rqlite.api.Statement;
 import org.rqlite.api.TextEncoding;
+import org.rqlite.api.TransactionCall;
 import org.rqlite.api.TransactionFailedException;
 import org.rqlite.http.guard.ClientWatch;
 import org.rqlite.http.json.JsonWriter;
@@ -71,12 +72,28 @@ final class DataEndpoint {
 
     /// @param mayWrite whether the client has the permission
     void statements(Exchange exchange, boolean mayWrite) {
-        var body = ExactBody.parse(exchange.body(), exchange.memory()::use);
+        exact(
+                exchange,
+                ExactBody.parse(exchange.body(), ExactBody.Use.ALONE, exchange.memory()::use),
+                mayWrite,
+                Optional.empty());
+    }
+
+    /// Runs a request in the exact form.
+    ///
+    /// @param call present if it is part of a transaction
+    void exact(Exchange exchange, ExactBody body, boolean mayWrite, Optional<TransactionCall> call) {
         var kind = mayWrite && !body.readOnly() ? Request.Kind.REQUEST : Request.Kind.QUERY;
-        var request = request(exchange, kind, body.statements(), Optional.of(body.exact()));
-        if (!isEmpty(request) && redirects.answers(exchange, request)) return;
+        var exact = new Exact(
+                body.exact().lastInsertId(),
+                body.exact().rowsMax(),
+                body.exact().describes(),
+                call);
+        var request = request(exchange, kind, body.statements(), Optional.of(exact));
+        if (call.isEmpty() && !isEmpty(request) && redirects.answers(exchange, request)) return;
         answer(exchange, CommonHeaders.JSON, json -> {
             var results = exactWriter(exchange, json);
+            call.ifPresent(results::answers);
             var fault = write(exchange, request, results);
             if (fault.isPresent() && results.end(fault.get()))
                 exchange.status(ErrorCode.of(fault.get()).status());
@@ -127,11 +144,15 @@ final class DataEndpoint {
     private Request request(Exchange exchange, Request.Kind kind, List<Statement> statements, Optional<Exact> exact) {
         counters.received(kind, statements.size());
         var parameters = exchange.parameters();
+        var alone = exact.flatMap(Exact::call).isEmpty();
+        var read = alone
+                ? parameters.readPolicy(exact.isPresent() ? Request.Kind.QUERY : kind)
+                : parameters.transactionPolicy();
         return new Request(
                 kind,
                 statements,
-                parameters.has("transaction"),
-                parameters.readPolicy(exact.isPresent() ? Request.Kind.QUERY : kind),
+                alone && parameters.has("transaction"),
+                read,
                 parameters.dbTimeout(),
                 parameters.timeout(),
                 kind != Request.Kind.EXECUTE && exact.isEmpty() && parameters.has(QUALIFIED),
@@ -227,6 +248,7 @@ final class DataEndpoint {
     }
 
     private static boolean isEmpty(Request request) {
+        if (request.call().isPresent()) return false;
         for (var statement : request.statements()) if (!statement.sql().isEmpty()) return false;
         return true;
     }

@@ -9,6 +9,7 @@ enum Endpoint {
     QUERY("/db/query", false, "http.queries"),
     REQUEST("/db/request", false, "http.requests"),
     STATEMENTS("/db/statements", true, ""),
+    TX(TransactionEndpoint.PATH, false, ""),
     BACKUP("/db/backup", false, "http.backups"),
     LOAD("/db/load", false, "http.loads"),
     BOOT("/boot", true, "http.boot"),

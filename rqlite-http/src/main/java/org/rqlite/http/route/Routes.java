@@ -74,6 +74,7 @@ final class Routes {
             case QUERY -> data.query(exchange);
             case REQUEST -> data.request(exchange);
             case STATEMENTS -> statements(exchange);
+            case TX -> new TransactionEndpoint(data).serve(exchange, access.mayWrite(exchange));
             case BACKUP -> backup.backup(exchange);
             case LOAD -> load.load(exchange);
             case BOOT -> load.boot(exchange);
@@ -104,7 +105,7 @@ final class Routes {
     private boolean allowsMethod(Exchange exchange, Endpoint endpoint) {
         return switch (endpoint) {
             case EXECUTE, REQUEST -> posts(exchange);
-            case STATEMENTS -> allowed(exchange, exchange.isPost() || exchange.isDelete());
+            case STATEMENTS, TX -> allowed(exchange, exchange.isPost() || exchange.isDelete());
             case QUERY, SQL, VERIFY -> getsOrPosts(exchange);
             case BACKUP, READYZ, METRICS -> allowedText(exchange, exchange.isGet());
             case LOAD, BOOT, SNAPSHOT, REAP -> allowedText(exchange, exchange.isPost());

@@ -96,6 +96,7 @@ final class RunningEndpoint {
                 "client", Diagnostic.of(entry.origin().client()),
                 "age", new Diagnostic.Measure(entry.age().toMillis() / 1000.0)));
         if (!entry.forwardedTo().isEmpty()) facts.put("forwarded_to", Diagnostic.of(entry.forwardedTo()));
+        if (!entry.transaction().isEmpty()) facts.put("transaction", Diagnostic.of(entry.transaction()));
         return Diagnostic.section(facts);
     }
 }

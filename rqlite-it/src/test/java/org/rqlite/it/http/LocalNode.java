@@ -84,7 +84,8 @@ final class LocalNode implements AutoCloseable {
                 plain.snapshots(),
                 plain.sqlite(),
                 plain.verifyInterval(),
-                plain.slowThreshold());
+                plain.slowThreshold(),
+                plain.transactions());
         var metrics = new Metrics();
         var variables = new TreeMap<String, DiagnosticSource>(
                 Map.of("cmdline", () -> new Diagnostic.Items(List.of(Diagnostic.of("rqlited")))));

@@ -289,6 +289,14 @@ final class FlagTable {
                             "1s",
                             "Log each request that takes longer than this, with its SQL text but without parameter values; 0 disables the logging"),
                     Flag.built(
+                            "tx-silence",
+                            DURATION,
+                            "1s",
+                            "Time after which a silent transaction lets other writes go first; it goes on if they have not changed its results"),
+                    Flag.built(
+                            "tx-hold", DURATION, "10s", "The same limit for the sum of the silences of a transaction"),
+                    Flag.built("tx-idle", DURATION, "1m", "Time after which a silent transaction is rolled back"),
+                    Flag.built(
                             "disk-reserve",
                             UINT,
                             "67108864",

@@ -243,7 +243,13 @@ public final class Validation {
         check(line.span("db-slow-threshold").isNegative(), "-db-slow-threshold must not be negative");
         check(line.whole("db-max-ro-conns") < 0, "-db-max-ro-conns must not be negative");
         for (var name : List.of(
-                "raft-apply-timeout", "db-write-budget", "bootstrap-expect-timeout", "cluster-connect-timeout")) {
+                "raft-apply-timeout",
+                "db-write-budget",
+                "bootstrap-expect-timeout",
+                "cluster-connect-timeout",
+                "tx-silence",
+                "tx-hold",
+                "tx-idle")) {
             check(!line.span(name).isPositive(), "-" + name + " must be greater than 0");
         }
     }

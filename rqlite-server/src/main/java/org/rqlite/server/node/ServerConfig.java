@@ -35,6 +35,7 @@ import org.rqlite.store.StoreConfig;
 /// @param sqlite limits of the database engine
 /// @param verifyInterval between two comparisons of all nodes' databases; zero for none
 /// @param slowThreshold a request that takes longer is logged; zero for none
+/// @param transactions how long their clients may be silent
 public record ServerConfig(
         Path dataFolder,
         Optional<String> nodeId,
@@ -49,7 +50,8 @@ public record ServerConfig(
         BackupFiles backups,
         StoreConfig.Sqlite sqlite,
         Duration verifyInterval,
-        Duration slowThreshold) {
+        Duration slowThreshold,
+        StoreConfig.Transactions transactions) {
     // what rqlite's library takes for 0
     private static final Duration SNAPSHOT_INTERVAL_UNSET = Duration.ofMinutes(2);
 
@@ -74,7 +76,8 @@ public record ServerConfig(
                 backups(line),
                 sqlite(line),
                 line.span("verify-interval"),
-                line.span("db-slow-threshold"));
+                line.span("db-slow-threshold"),
+                new StoreConfig.Transactions(line.span("tx-silence"), line.span("tx-hold"), line.span("tx-idle")));
     }
 
     /// Opens the discovery mode that a command line asks for, without using the network.
@@ -131,7 +134,8 @@ public record ServerConfig(
                 snapshots,
                 sqlite,
                 verifyInterval,
-                slowThreshold);
+                slowThreshold,
+                transactions);
     }
 
     private static HttpConfig.Queue queue(CommandLine line) {

@@ -52,7 +52,8 @@ public class ServerConfigTest {
                         new BackupFiles("", ""),
                         StoreConfig.Sqlite.DEFAULT,
                         Duration.ofDays(1),
-                        Duration.ofSeconds(1)));
+                        Duration.ofSeconds(1),
+                        StoreConfig.Transactions.DEFAULT));
         assertThat(ServerConfig.log(parse("data"))).isEqualTo(LogConfig.DEFAULT);
     }
 
@@ -65,7 +66,7 @@ public class ServerConfigTest {
                         + " -join ja:5,http://jb:6 -join-attempts 7 -join-interval 8s -bootstrap-expect 9 -bootstrap-expect-timeout 10s"
                         + " -cluster-connect-timeout 11s -raft-shutdown-stepdown=false -raft-cluster-remove-shutdown"
                         + " -write-queue-capacity 12 -write-queue-batch-size 13 -write-queue-timeout 14ms -write-queue-tx"
-                        + " -db-slow-threshold 250ms"
+                        + " -db-slow-threshold 250ms -tx-silence 15ms -tx-hold 16s -tx-idle 17m"
                         + " -db-max-ro-conns 1 -db-write-budget 2m -disk-reserve 12 -verify-interval 3h -raft-log-level DEBUG -log-format json /data");
 
         var config = ServerConfig.of(line);
@@ -101,7 +102,9 @@ public class ServerConfigTest {
                                 Duration.ofMinutes(2),
                                 12),
                         Duration.ofHours(3),
-                        Duration.ofMillis(250)));
+                        Duration.ofMillis(250),
+                        new StoreConfig.Transactions(
+                                Duration.ofMillis(15), Duration.ofSeconds(16), Duration.ofMinutes(17))));
         assertThat(config.http())
                 .isEqualTo(HttpConfig.of("h", 1, "ha:2")
                         .withAllowOrigin("http://page")
@@ -118,7 +121,9 @@ public class ServerConfigTest {
                         config.snapshots(),
                         config.sqlite(),
                         Duration.ofHours(3),
-                        Duration.ofMillis(250)));
+                        Duration.ofMillis(250),
+                        new StoreConfig.Transactions(
+                                Duration.ofMillis(15), Duration.ofSeconds(16), Duration.ofMinutes(17))));
         assertThat(ServerConfig.log(line)).isEqualTo(new LogConfig(LogFormat.JSON, RaftLogLevel.DEBUG));
     }
 

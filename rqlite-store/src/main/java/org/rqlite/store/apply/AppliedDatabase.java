@@ -70,6 +70,17 @@ public interface AppliedDatabase {
     /// @param from where the piece begins
     default void check(TermIndex at, Position from) {}
 
+    /// Whether a snapshot would take a pin or a draft away from a transaction (T4). Any thread.
+    default boolean servesTransactions() {
+        return false;
+    }
+
+    /// Has new pins wait for a snapshot; called again and again until it returns true, after a second at most. Any
+    /// thread.
+    default boolean drainPins() {
+        return true;
+    }
+
     /// The size of what a snapshot would have to move. Any thread.
     ///
     /// @return bytes

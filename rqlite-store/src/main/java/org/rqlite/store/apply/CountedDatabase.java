@@ -75,6 +75,16 @@ public record CountedDatabase(AppliedDatabase database, DatabaseCounters counter
     }
 
     @Override
+    public boolean servesTransactions() {
+        return database.servesTransactions();
+    }
+
+    @Override
+    public boolean drainPins() {
+        return database.drainPins();
+    }
+
+    @Override
     public long walBytes() {
         return database.walBytes();
     }

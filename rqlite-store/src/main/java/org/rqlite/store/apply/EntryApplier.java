@@ -27,6 +27,8 @@ import org.rqlite.store.LogPosition;
 /// Deterministic (I2): what it does depends on the entries and the state alone; this node's clock goes into
 /// reports. One thread at a time (the one that owns the [ApplyQueue]), but for [#applied()].
 public final class EntryApplier {
+    private static final int FENCE_LEVEL = 4; // T1
+
     private final AppliedDatabase database;
     private final UploadFile uploads;
     private final BatchResults results;
@@ -260,6 +262,8 @@ public final class EntryApplier {
                 group.run(); // by the setting before it
                 group.record = Optional.of(group.founded().after(set));
                 setForeignKeys(set.on());
+                group.record = Optional.of(
+                        withFence(group.founded(), database.connectionState().fence()));
             }
             case Entry.RecordChange change ->
                 group.record = Optional.of(group.founded().after(change));
@@ -282,7 +286,8 @@ public final class EntryApplier {
         }
         var done = new RequestResult.Answered(List.of());
         claim.ifPresent(own -> own.ended(done)); // the snapshot that the load makes has its slot
-        var loaded = with(fresh(record), Optional.empty());
+        var loaded =
+                withFence(with(fresh(record), Optional.empty()), load.upload().getMostSignificantBits());
         var fault = database.load(uploads.file(load.upload()), load, withKeys(at, loaded));
         uploads.delete(load.upload());
         if (fault.isPresent()) {
@@ -305,6 +310,12 @@ public final class EntryApplier {
     /// The record of a connection that was just opened.
     private static ReplicatedRecord fresh(ReplicatedRecord r) {
         return with(r, ConnectionState.founding(r.foreignKeysFlag()), r.lastTimeMillis(), r.upload());
+    }
+
+    private static ReplicatedRecord withFence(ReplicatedRecord r, long fence) {
+        return r.featureLevel() < FENCE_LEVEL
+                ? r
+                : with(r, r.connection().withFence(fence), r.lastTimeMillis(), r.upload());
     }
 
     private ReplicatedRecord piece(TermIndex at, Entry.Chunk chunk, Group group) throws IOException {

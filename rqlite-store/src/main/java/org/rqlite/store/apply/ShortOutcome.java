@@ -11,6 +11,7 @@ import org.rqlite.api.StatementResult;
 import org.rqlite.engine.log.ByteReader;
 import org.rqlite.engine.log.ByteWriter;
 import org.rqlite.engine.log.EntryFormatException;
+import org.rqlite.engine.log.LoggedTransaction;
 import org.rqlite.engine.log.RequestResult;
 
 /// What a snapshot keeps of the answer to a request with a key: the number of its results, and the last one without
@@ -31,10 +32,12 @@ record ShortOutcome(int results, Last last, boolean whole, long count, long rowi
         FAILED,
         EXECUTED,
         CHANGED,
-        INSERTED
+        INSERTED,
+        FENCED
     }
 
     static ShortOutcome of(RequestResult result) {
+        if (result.equals(LoggedTransaction.REFUSED)) return new ShortOutcome(0, Last.FENCED, true, 0, 0);
         if (!(result instanceof RequestResult.Answered(var results)))
             return new ShortOutcome(0, Last.REQUEST_FAILED, false, 0, 0);
         if (results.isEmpty()) return new ShortOutcome(0, Last.NONE, true, 0, 0);
@@ -58,6 +61,7 @@ record ShortOutcome(int results, Last last, boolean whole, long count, long rowi
     /// As much of the answer as is known.
     RequestResult answer() {
         return switch (last) {
+            case FENCED -> LoggedTransaction.REFUSED;
             case NONE -> new RequestResult.Answered(List.of());
             case REQUEST_FAILED -> new RequestResult.Failed("nothing of the request was written: " + FAILED);
             case FAILED ->

@@ -133,6 +133,16 @@ public final class SqliteDatabase implements AppliedDatabase {
     }
 
     @Override
+    public boolean servesTransactions() {
+        return engine.drafts().isOpen() || engine.pins().count() > 0;
+    }
+
+    @Override
+    public boolean drainPins() {
+        return engine.pins().drain();
+    }
+
+    @Override
     public long walBytes() {
         return engine.walBytes();
     }

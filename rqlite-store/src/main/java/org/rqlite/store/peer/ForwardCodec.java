@@ -3,6 +3,8 @@ package org.rqlite.store.peer;
 
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.rqlite.api.ConsistencyLevel;
 import org.rqlite.api.Exact;
@@ -10,6 +12,7 @@ import org.rqlite.api.IdempotencyKey;
 import org.rqlite.api.Origin;
 import org.rqlite.api.ReadPolicy;
 import org.rqlite.api.Request;
+import org.rqlite.api.TransactionCall;
 import org.rqlite.engine.log.ByteReader;
 import org.rqlite.engine.log.ByteWriter;
 import org.rqlite.engine.log.EntryFormatException;
@@ -19,7 +22,8 @@ import org.rqlite.engine.log.StatementCodec;
 /// The bytes of a request that one node forwards to another: kind, flags, number, origin, read policy, times,
 /// statements.
 ///
-/// The flags `FIRM`, `TRACKED`, `EXACT` and `KEYED`, with the parts that they announce, exist from feature level 4.
+/// The flags `FIRM`, `TRACKED`, `EXACT`, `KEYED` and `CALL`, with the parts that they announce, exist from feature
+/// level 4.
 /// Earlier releases refuse them.
 final class ForwardCodec {
     private static final int TRANSACTION = 1;
@@ -29,6 +33,15 @@ final class ForwardCodec {
     private static final int TRACKED = 16;
     private static final int EXACT = 32;
     private static final int KEYED = 64;
+    private static final int CALL = 128;
+    // numbered by their places here
+    private static final List<TransactionCall.Action> ACTIONS = List.of(
+            TransactionCall.Action.BEGIN_DEFERRED,
+            TransactionCall.Action.BEGIN_IMMEDIATE,
+            TransactionCall.Action.BEGIN_READ,
+            TransactionCall.Action.RUN,
+            TransactionCall.Action.COMMIT,
+            TransactionCall.Action.ROLLBACK);
 
     private ForwardCodec() {}
 
@@ -47,13 +60,15 @@ final class ForwardCodec {
                 | (request.firmTimeout() ? FIRM : 0)
                 | (tracked ? TRACKED : 0)
                 | (request.exact().isPresent() ? EXACT : 0)
-                | (request.key().isPresent() ? KEYED : 0));
+                | (request.key().isPresent() ? KEYED : 0)
+                | (request.call().isPresent() ? CALL : 0));
         if (tracked) {
             out.putVar(number);
             out.putText(request.origin().user());
             out.putText(request.origin().client());
         }
         request.exact().ifPresent(exact -> RequestCodec.put(out, exact));
+        request.call().ifPresent(call -> put(out, call));
         request.key().ifPresent(key -> put(out, key));
         out.put(tag(request.read().level()));
         putTime(out, request.read().freshness());
@@ -69,14 +84,13 @@ final class ForwardCodec {
         var in = new ByteReader(ByteBuffer.wrap(bytes));
         var kind = kind(in.get());
         var flags = in.get();
-        if ((flags & ~(TRANSACTION | STRICT | QUALIFIED | FIRM | TRACKED | EXACT | KEYED)) != 0)
-            throw new EntryFormatException("unknown flags: " + flags);
+        if ((flags & (CALL | EXACT)) == CALL) throw new EntryFormatException("unknown flags: " + flags);
         var origin = Origin.UNKNOWN;
         if ((flags & TRACKED) != 0) {
             var _ = in.getVar(); // the number
             origin = new Origin(in.getText(), in.getText());
         }
-        var exact = (flags & EXACT) == 0 ? Optional.<Exact>empty() : Optional.of(RequestCodec.getExact(in));
+        var exact = (flags & EXACT) == 0 ? Optional.<Exact>empty() : Optional.of(getExact(in, flags));
         var key = (flags & KEYED) == 0 ? Optional.<IdempotencyKey>empty() : Optional.of(getKey(in));
         var level = level(in.get());
         var freshness = getTime(in);
@@ -85,12 +99,41 @@ final class ForwardCodec {
         var timeout = getPositiveTime(in);
         var statements = StatementCodec.getAll(in);
         in.end();
+        if (exact.flatMap(Exact::call)
+                .filter(call -> call.checks().size() != statements.size())
+                .isPresent()) throw new EntryFormatException("a call with other checks than statements");
         var read = new ReadPolicy(level, freshness, (flags & STRICT) != 0, linearizableTimeout);
         var transaction = (flags & TRANSACTION) != 0;
         var qualified = (flags & QUALIFIED) != 0;
         var firm = (flags & FIRM) != 0;
         return new Request(
                 kind, statements, transaction, read, dbTimeout, timeout, qualified, firm, origin, exact, key);
+    }
+
+    private static void put(ByteWriter out, TransactionCall call) {
+        out.put(ACTIONS.indexOf(call.action()));
+        out.putText(call.id());
+        out.putVar(call.number());
+        out.putVar(call.checks().size());
+        for (var check : call.checks()) {
+            out.putFlag(check.rowid());
+            out.putVar(check.rowsMax());
+            out.putText(check.expected());
+        }
+    }
+
+    private static Exact getExact(ByteReader in, int flags) {
+        var exact = RequestCodec.getExact(in);
+        if ((flags & CALL) == 0) return exact;
+        var action = in.get();
+        if (action >= ACTIONS.size()) throw new EntryFormatException("no action of a transaction: " + action);
+        var id = in.getText();
+        var number = in.getSmall();
+        var checks = new ArrayList<TransactionCall.Check>();
+        for (var left = in.getCount(3); left > 0; left--)
+            checks.add(new TransactionCall.Check(in.getFlag(), Math.max(0, in.getVar()), in.getText()));
+        var call = new TransactionCall(ACTIONS.get(action), id, number, checks);
+        return new Exact(exact.lastInsertId(), exact.rowsMax(), exact.describes(), Optional.of(call));
     }
 
     static void put(ByteWriter out, IdempotencyKey key) {

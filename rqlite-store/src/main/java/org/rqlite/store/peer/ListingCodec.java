@@ -28,6 +28,7 @@ final class ListingCodec {
             out.putText(entry.origin().client());
             out.putSigned(entry.age().toNanos());
             out.putText(entry.forwardedTo());
+            out.putText(entry.transaction());
         }
     }
 
@@ -44,6 +45,7 @@ final class ListingCodec {
                     count(in),
                     new Origin(in.getText(), in.getText()),
                     Duration.ofNanos(in.getSigned()),
+                    in.getText(),
                     in.getText()));
         }
         return new Listing(node, total, oldest);

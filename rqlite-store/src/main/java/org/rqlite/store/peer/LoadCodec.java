@@ -2,7 +2,6 @@
 package org.rqlite.store.peer;
 
 import java.nio.ByteBuffer;
-import java.util.Optional;
 import org.rqlite.api.DatabaseException;
 import org.rqlite.api.IdempotencyKey;
 import org.rqlite.api.Served;
@@ -50,7 +49,7 @@ final class LoadCodec {
         var tag = in.get();
         return switch (tag) {
             case SERVED -> new Served(in.getVar());
-            case REPEATED -> new Served(in.getVar(), Optional.empty(), Served.Answer.REPEATED);
+            case REPEATED -> new Served(in.getVar()).repeated(false);
             case FAULT -> throw FaultCodec.get(in);
             default -> throw new EntryFormatException("no kind of answer to a load: " + tag);
         };

@@ -75,6 +75,7 @@ final class ResultAssembly {
             case ResultPieces.CHANGED ->
                 sink.changed(new Changes(
                         in.getSigned(), in.getFlag() ? OptionalLong.of(in.getSigned()) : OptionalLong.empty()));
+            case ResultPieces.DIGEST -> sink.digest(in.getText());
             case ResultPieces.ROW -> {
                 if (columns < 0) throw new EntryFormatException("a row without columns");
                 sink.row(readRow(in));
@@ -83,9 +84,11 @@ final class ResultAssembly {
                 columns = -1;
                 sink.rowsEnd(in.getSigned());
             }
-            case ResultPieces.SERVED, ResultPieces.REPEATED -> {
+            case ResultPieces.SERVED, ResultPieces.REPEATED, ResultPieces.LEFT_OPEN -> {
                 ended = true;
-                var served = tag == ResultPieces.SERVED ? new Served(in.getVar()) : repeated(in);
+                var served = new Served(in.getVar());
+                if (tag == ResultPieces.REPEATED) served = served.repeated(in.getFlag());
+                if (tag == ResultPieces.LEFT_OPEN) served = served.leavingOpen(in.getText());
                 in.end();
                 return Optional.of(served);
             }
@@ -97,10 +100,6 @@ final class ResultAssembly {
         }
         in.end();
         return Optional.empty();
-    }
-
-    private static Served repeated(ByteReader in) {
-        return new Served(in.getVar(), Optional.empty(), in.getFlag() ? Served.Answer.PARTIAL : Served.Answer.REPEATED);
     }
 
     private Row readRow(ByteReader in) {

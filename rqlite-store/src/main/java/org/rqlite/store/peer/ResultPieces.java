@@ -33,6 +33,8 @@ final class ResultPieces implements ResultSink {
     static final int COLUMNS_OF_TABLES = 8;
     static final int CHANGED = 9;
     static final int REPEATED = 10;
+    static final int DIGEST = 11;
+    static final int LEFT_OPEN = 12;
 
     static final int NULL = 0;
     static final int INTEGER = 1;
@@ -107,6 +109,13 @@ final class ResultPieces implements ResultSink {
     }
 
     @Override
+    public void digest(String digest) {
+        var start = begin(DIGEST);
+        out.putText(digest);
+        end(start);
+    }
+
+    @Override
     public void rowsEnd(long elapsedNanos) {
         var start = begin(ROWS_END);
         out.putSigned(elapsedNanos);
@@ -115,10 +124,13 @@ final class ResultPieces implements ResultSink {
 
     /// The last event of a request that was served.
     void served(Served served) {
-        var first = served.answer() == Served.Answer.FIRST;
-        var start = begin(first ? SERVED : REPEATED);
+        var repeated = served.answer() != Served.Answer.FIRST;
+        var open = !served.transaction().isEmpty();
+        var usual = open ? LEFT_OPEN : SERVED;
+        var start = begin(repeated ? REPEATED : usual);
         out.putVar(served.raftIndex());
-        if (!first) out.putFlag(served.answer() == Served.Answer.PARTIAL);
+        if (repeated) out.putFlag(served.answer() == Served.Answer.PARTIAL);
+        else if (open) out.putText(served.transaction());
         end(start);
         flush();
     }

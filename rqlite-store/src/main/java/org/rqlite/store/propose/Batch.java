@@ -64,6 +64,10 @@ final class Batch {
         return proposals.size();
     }
 
+    List<Proposal> proposals() {
+        return proposals;
+    }
+
     /// How many entries it takes, each with a number of its own.
     int pieces() {
         return pieces;

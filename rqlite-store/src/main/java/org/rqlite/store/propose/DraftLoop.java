@@ -5,9 +5,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.rqlite.api.Halt;
 import org.rqlite.api.NotLeaderException;
 import org.rqlite.api.RequestTooLargeException;
@@ -23,7 +25,8 @@ import org.rqlite.store.apply.KeySlots;
 /// The thread that drafts what the proposer offers, so that no request enters the log before it was seen to end (S16).
 /// It ends when the proposer is closed.
 public final class DraftLoop {
-    static final String NOTHING_WRITTEN = "; nothing was written";
+    /// The end of the error of a request that was kept out of the log.
+    public static final String NOTHING_WRITTEN = "; nothing was written";
 
     private static final Duration UNLIMITED = Duration.ofDays(10_000);
     private static final Duration TEXT_TIME_MIN = Duration.ofMillis(100); // a pause of the process is no timeout
@@ -140,18 +143,33 @@ public final class DraftLoop {
                 proposal.request().seed(),
                 subject.readsOnly() ? Math.min(logged.stepBudget(), READ_STEPS) : logged.stepBudget(),
                 logged.key(),
-                logged.exact());
-        var given = subject.dbTimeout();
-        var textTime = given.isZero() ? UNLIMITED : longer(given, TEXT_TIME_MIN);
-        return new DraftRequest(
+                logged.exact(),
+                logged.drafted());
+        var limited = limited(
                 stamped,
-                subject.readsOnly() ? READ_TIME : textTime,
-                longer(
-                        Duration.ofSeconds(
-                                BUDGETS * longer(given, parts.writeBudget()).toSeconds()),
-                        TIME_MIN),
+                subject.dbTimeout(),
+                parts.writeBudget(),
                 parts.room().allowedBytes(logged),
                 proposal::cancelled);
+        return subject.readsOnly()
+                ? new DraftRequest(stamped, READ_TIME, limited.timeMax(), limited.roomBytes(), limited.cancelled())
+                : limited;
+    }
+
+    /// A request with the times that it may take in a draft.
+    ///
+    /// @param dbTimeout as its client gave it; zero for none
+    /// @param writeBudget of a request without one
+    public static DraftRequest limited(
+            LoggedRequest request,
+            Duration dbTimeout,
+            Duration writeBudget,
+            long roomBytes,
+            Supplier<Optional<String>> cancelled) {
+        var textTime = dbTimeout.isZero() ? UNLIMITED : longer(dbTimeout, TEXT_TIME_MIN);
+        var time = longer(
+                Duration.ofSeconds(BUDGETS * longer(dbTimeout, writeBudget).toSeconds()), TIME_MIN);
+        return new DraftRequest(request, textTime, time, roomBytes, cancelled);
     }
 
     private static Duration longer(Duration one, Duration other) {

@@ -19,6 +19,7 @@ public final class Proposal {
 
     private final EncodedRequest request;
     private final Optional<Subject> subject;
+    private final Commit commit;
     private final long timeoutNanos;
     private final CompletableFuture<Committed> outcome = new CompletableFuture<>();
     private long deadlineNanos; // guarded by the proposer's lock
@@ -38,7 +39,18 @@ public final class Proposal {
             boolean firmTimeout,
             Cancellation cancellation) {}
 
-    private Proposal(EncodedRequest request, Duration timeout, Optional<Subject> subject) {
+    /// Whether a request commits a transaction that holds the reservation, and so is never parked.
+    public enum Commit {
+        /// It does not.
+        NO,
+        /// It does, and may share its entry.
+        SHARED,
+        /// It does, and may change the schema by which the requests behind it are judged (S16).
+        ALONE
+    }
+
+    private Proposal(EncodedRequest request, Duration timeout, Optional<Subject> subject, Commit commit) {
+        this.commit = commit;
         this.request = request;
         this.subject = subject;
         timeoutNanos = (timeout.compareTo(TIMEOUT_MAX) < 0 ? timeout : TIMEOUT_MAX).toNanos();
@@ -49,14 +61,19 @@ public final class Proposal {
     ///
     /// @param timeout longest wait for the outcome; positive
     public static Proposal of(EncodedRequest request, Duration timeout) {
-        return new Proposal(request, timeout, Optional.empty());
+        return new Proposal(request, timeout, Optional.empty(), Commit.NO);
+    }
+
+    /// A transaction that was drafted and begins to wait now.
+    public static Proposal of(EncodedRequest request, Duration timeout, Commit commit) {
+        return new Proposal(request, timeout, Optional.empty(), commit);
     }
 
     /// A client's request that begins to wait now.
     ///
     /// @param timeout longest wait for the outcome; positive
     public static Proposal of(EncodedRequest request, Duration timeout, Subject subject) {
-        return new Proposal(request, timeout, Optional.of(subject));
+        return new Proposal(request, timeout, Optional.of(subject), Commit.NO);
     }
 
     /// The request, stamped when it gets its place.
@@ -98,7 +115,12 @@ public final class Proposal {
     }
 
     boolean needsDraft() {
-        return subject.isPresent() && subject.get().needsDraft().getAsBoolean();
+        return commit == Commit.ALONE
+                || (subject.isPresent() && subject.get().needsDraft().getAsBoolean());
+    }
+
+    boolean commits() {
+        return commit != Commit.NO;
     }
 
     boolean isFirm() {

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.rqlite.api.OverloadedException;
 
 /// Requests that wait for their place in the log, bounded by count and bytes (I9). Guarded by the proposer's lock.
@@ -16,6 +17,8 @@ final class ProposalQueue {
     static final int BATCH_BYTES_MAX = 1 << 20;
 
     private final ArrayDeque<Proposal> waiting = new ArrayDeque<>();
+    private final ArrayDeque<Proposal> parked = new ArrayDeque<>(); // behind a reservation
+    private boolean parking;
     private long bytes;
 
     /// Takes a request; the first always fits, however large.
@@ -23,11 +26,11 @@ final class ProposalQueue {
     /// @return why it is not queued; nothing if it is
     Optional<OverloadedException> add(Proposal proposal) {
         var size = proposal.request().size();
-        if (!waiting.isEmpty() && (waiting.size() >= REQUESTS_MAX || bytes + size > BYTES_MAX)) {
-            return Optional.of(new OverloadedException(
-                    "too many writes wait: " + waiting.size() + " requests, " + bytes + " bytes"));
+        if (total() > 0 && !proposal.commits() && (total() >= REQUESTS_MAX || bytes + size > BYTES_MAX)) {
+            return Optional.of(
+                    new OverloadedException("too many writes wait: " + total() + " requests, " + bytes + " bytes"));
         }
-        waiting.add(proposal);
+        (parking && !proposal.commits() ? parked : waiting).add(proposal);
         bytes += size;
         return Optional.empty();
     }
@@ -41,22 +44,21 @@ final class ProposalQueue {
     }
 
     boolean any(Predicate<Proposal> wanted) {
-        return waiting.stream().anyMatch(wanted);
+        return all().anyMatch(wanted);
     }
 
     /// Takes one out.
     ///
     /// @return whether it still waited
     boolean remove(Proposal proposal) {
-        var waited = waiting.remove(proposal);
+        var waited = waiting.remove(proposal) || parked.remove(proposal);
         if (waited) bytes -= proposal.request().size();
         return waited;
     }
 
     /// Takes those out whose time is over or that were cancelled.
     List<Proposal> takeOver(long nowNanos) {
-        var over = waiting.stream()
-                .filter(proposal ->
+        var over = all().filter(proposal ->
                         proposal.isOver(nowNanos) || proposal.cancelled().isPresent())
                 .toList();
         over.forEach(this::remove);
@@ -87,9 +89,36 @@ final class ProposalQueue {
     }
 
     List<Proposal> takeAll() {
-        var all = List.copyOf(waiting);
+        var all = all().toList();
         waiting.clear();
+        parked.clear();
         bytes = 0;
         return all;
+    }
+
+    /// Lets the parked requests join those that may be sent.
+    ///
+    /// @param parksLater whether those that come later are parked, except for commits
+    void unpark(boolean parksLater) {
+        waiting.addAll(parked);
+        parked.clear();
+        parking = parksLater;
+    }
+
+    boolean isParking() {
+        return parking;
+    }
+
+    int parked() {
+        return parked.size();
+    }
+
+    /// How many requests there are, parked or not.
+    int total() {
+        return waiting.size() + parked.size();
+    }
+
+    Stream<Proposal> all() {
+        return Stream.concat(waiting.stream(), parked.stream());
     }
 }

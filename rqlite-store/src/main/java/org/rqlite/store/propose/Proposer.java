@@ -52,6 +52,7 @@ public final class Proposer implements BatchResults {
     private final NodeEntries own = new NodeEntries(); // guarded by lock: entries of the node itself, go first
     private final ArrayDeque<Batch> inFlight = new ArrayDeque<>(); // guarded by lock: the oldest first
     private final DraftTurn drafts = new DraftTurn(lock, waiting, this::sendWaiting);
+    private final Parking parking = new Parking(lock, waiting, inFlight, this::sendWaiting);
     private volatile CompletableFuture<?> appended = CompletableFuture.completedFuture(true); // the last entry sent
     private volatile CompletableFuture<?> givenUp = appended; // the last entry that was sent and given up
     private boolean timerSet; // guarded by lock: a thread waits until the next batch may be sent
@@ -299,7 +300,12 @@ public final class Proposer implements BatchResults {
 
     /// How many requests wait.
     public int waiting() {
-        return locked(() -> waiting.size());
+        return locked(waiting::total);
+    }
+
+    /// What holds requests back for transactions.
+    public Parking parking() {
+        return parking;
     }
 
     /// The last entry applied here, counted from 1.
@@ -370,7 +376,8 @@ public final class Proposer implements BatchResults {
 
     private long waitNanos(long nowNanos) {
         if (!inFlight.isEmpty()) return window.waitNanos(inFlight.size(), nowNanos);
-        return own.isEmpty() && !waiting.isEmpty() ? commitDelay.waitNanos(waiting.size(), nowNanos) : 0;
+        var mayDelay = own.isEmpty() && !waiting.isEmpty() && !waiting.isParking();
+        return mayDelay ? commitDelay.waitNanos(waiting.size(), nowNanos) : 0;
     }
 
     private void sendAfter(long nanos) {

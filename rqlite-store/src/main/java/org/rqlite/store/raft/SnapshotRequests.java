@@ -8,6 +8,7 @@ import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SnapshotManagementRequest;
 import org.apache.ratis.protocol.exceptions.TimeoutIOException;
+import org.jspecify.annotations.Nullable;
 import org.rqlite.store.StoreConfig;
 import org.rqlite.store.apply.AppliedDatabase;
 import org.rqlite.store.apply.StateMachine;
@@ -19,6 +20,8 @@ import org.rqlite.store.wait.Polling;
 final class SnapshotRequests {
     private static final System.Logger LOG = System.getLogger(SnapshotRequests.class.getName());
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
+    private static final long PATIENCE_NANOS = Duration.ofSeconds(60).toNanos(); // with transactions (T4)
+    private static final long PATIENCE_WAL_BYTES = 256L << 20;
     private static final long STEP = Duration.ofMillis(500).toNanos(); // then it is asked for again
 
     private final ClientId self;
@@ -28,6 +31,7 @@ final class SnapshotRequests {
     private final AppliedDatabase database;
     private final SnapshotTrigger trigger; // the watch's thread
     private final WalWriteback writeback; // the watch's thread
+    private @Nullable Long dueSinceNanos; // of one that waits for transactions; the watch's thread
     private Wal wal = new Wal(0, 0, 0); // the watch's thread
 
     /// The size of the WAL, and the last entries applied and in the main file when it was asked for.
@@ -62,8 +66,15 @@ final class SnapshotRequests {
         }
         // what a load has made of the main file is a snapshot, of which Ratis does not know
         if (apply.isCleanUntold() && trigger.isDueToTell(now)) request();
-        else if (trigger.isDue(entries, wal.bytes(), now)
-                && !SnapshotTrigger.isAwaited(followers(), applied, wal.bytes())) request();
+        else if (dueSinceNanos == null
+                && trigger.isDue(entries, wal.bytes(), now)
+                && !SnapshotTrigger.isAwaited(followers(), applied, wal.bytes())) dueSinceNanos = now;
+        var since = dueSinceNanos;
+        if (since == null) return;
+        var waits = now - since < PATIENCE_NANOS && wal.bytes() < PATIENCE_WAL_BYTES;
+        if (entries > 0 && database.servesTransactions() && (waits || !database.drainPins())) return;
+        dueSinceNanos = null;
+        if (entries > 0) request();
     }
 
     /// Takes one now; see [RaftNode#takeSnapshot].
@@ -73,6 +84,7 @@ final class SnapshotRequests {
         while (apply.clean().index() < wanted) {
             var left = end - System.nanoTime();
             if (left <= 0 || server.group().isEmpty() || Thread.currentThread().isInterrupted()) return false;
+            Polling.until(database::drainPins, Duration.ofNanos(left));
             request();
             Polling.until(() -> apply.clean().index() >= wanted, Duration.ofNanos(Math.min(left, STEP)));
         }

@@ -109,7 +109,8 @@ public record Refounding(Path dataFolder, Optional<String> nodeId, boolean forei
                 usual.snapshots(),
                 usual.sqlite(),
                 usual.verifyInterval(),
-                usual.slowThreshold());
+                usual.slowThreshold(),
+                usual.transactions());
         try (var store = Store.open(config, halt, InstantSource.system(), new SecureRandom())) {
             store.formation().foundAlone();
             store.services().loads().boot(sink -> copy(database, sink));

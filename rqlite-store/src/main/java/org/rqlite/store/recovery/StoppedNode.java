@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.rqlite.api.Request;
 import org.rqlite.api.Statement;
 import org.rqlite.engine.log.LoggedRequest;
 import org.rqlite.engine.log.RequestResult;
@@ -149,11 +150,17 @@ public final class StoppedNode implements Refounding.Origin {
             var skipped = Objects.requireNonNull(plan).skipped().get(position);
             if (skipped != null) {
                 options.progress().accept("skipping request " + position + " (" + skipped.summary() + ")");
+                var writes = request.drafted().isPresent()
+                        || engine.statements(request.statements()).anyMatch(one -> !one.readOnly());
+                if (request.kind() == Request.Kind.EXECUTE || (request.kind() == Request.Kind.REQUEST && writes))
+                    kept.add(request.skipped());
             } else if (options.verbose()) {
                 var first = request.statements().stream().findFirst();
                 var sql = StatementText.shown(first.map(Statement::sql).orElse(""), StatementText.LENGTH_MAX);
                 options.progress().accept("applying request " + position + " (" + sql + ")");
-                var _ = engine.apply(List.of(request));
+                kept.add(request);
+                var _ = engine.apply(kept);
+                kept.clear();
             } else {
                 kept.add(request);
             }

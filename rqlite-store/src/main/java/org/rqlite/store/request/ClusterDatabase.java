@@ -15,8 +15,15 @@ public final class ClusterDatabase implements Database {
     private final ReadLevels levels;
     private final Forwarding forwarding;
     private final RequestRegistry registry;
+    private final TransactionRouting transactions;
 
-    public ClusterDatabase(LocalDatabase here, ReadLevels levels, Forwarding forwarding, RequestRegistry registry) {
+    public ClusterDatabase(
+            LocalDatabase here,
+            ReadLevels levels,
+            Forwarding forwarding,
+            RequestRegistry registry,
+            TransactionRouting transactions) {
+        this.transactions = transactions;
         this.here = here;
         this.levels = levels;
         this.forwarding = forwarding;
@@ -37,6 +44,8 @@ public final class ClusterDatabase implements Database {
         var request = tracked.request();
         var cancellation = tracked.cancellation();
         here.check(request);
+        var call = request.call();
+        if (call.isPresent()) return transactions.run(tracked, call.get(), results);
         if (!here.readsOnly(request))
             return forwarding.run(tracked, false, (rest, sink) -> here.log(rest, sink, cancellation), results);
         return switch (levels.levelHere(request.read())) {

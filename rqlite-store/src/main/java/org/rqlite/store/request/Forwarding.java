@@ -106,6 +106,14 @@ public final class Forwarding {
         }
     }
 
+    /// Has one node serve a call of its transaction, with one attempt.
+    ///
+    /// @throws LeaderNotFoundException if that node does not answer
+    Served runAt(Peer home, TrackedRequest tracked, ResultSink results) {
+        requireLevel(tracked.request().timeout());
+        return new Attempts(tracked, true, (_, _) -> Served.LOCALLY, new WatchedSink(results)).runAt(home);
+    }
+
     /// As [org.rqlite.api.Database#keyIndex].
     OptionalLong keyIndex() {
         return hasLevel() ? OptionalLong.of(index.getAsLong()) : OptionalLong.empty();
@@ -192,7 +200,11 @@ public final class Forwarding {
 
         private Served runAt(Peer leader) {
             var tracking = hasLevel();
-            if (tracking && !repeatable && request.key().isEmpty()) use(keys.take(index.getAsLong()));
+            // a key of this node could not tell of a commit that the client has sent before
+            if (tracking
+                    && !repeatable
+                    && request.key().isEmpty()
+                    && request.call().isEmpty()) use(keys.take(index.getAsLong()));
             forwarded = true;
             // set before the check: whoever cancels the request is either seen here or sees where it goes
             tracked.forwardedTo(leader.id());

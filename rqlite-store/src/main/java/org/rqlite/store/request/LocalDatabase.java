@@ -45,6 +45,7 @@ public final class LocalDatabase {
     private final RoomRules room;
     private final Duration writeBudget;
     private final DatabaseCounters counters;
+    private final TransactionHome transactions;
 
     public LocalDatabase(
             Proposer proposer,
@@ -52,7 +53,9 @@ public final class LocalDatabase {
             ReadLevels levels,
             RoomRules room,
             Duration writeBudget,
-            DatabaseCounters counters) {
+            DatabaseCounters counters,
+            TransactionHome transactions) {
+        this.transactions = transactions;
         this.proposer = proposer;
         this.engine = engine;
         this.levels = levels;
@@ -64,6 +67,7 @@ public final class LocalDatabase {
     /// Serves a request as [org.rqlite.api.Database#run] does. An interrupt of the caller cancels it, too.
     public Served run(Request request, ResultSink results, Cancellation cancellation) {
         check(request);
+        if (request.call().isPresent()) return transactions.run(request, results, cancellation);
         return readsOnly(request) ? read(request, results, cancellation) : log(request, results, cancellation);
     }
 
@@ -181,6 +185,10 @@ public final class LocalDatabase {
     private Optional<Proposal> start(Forwarded forwarded) {
         var request = forwarded.request();
         check(request);
+        if (request.call().isPresent()) {
+            onThread(() -> transactions.run(request, forwarded.results(), forwarded.cancellation()), forwarded);
+            return Optional.empty();
+        }
         if (!readsOnly(request)) {
             if (!room.concerns(request)) return Optional.of(proposal(forwarded));
             onThread(() -> log(request, forwarded.results(), forwarded.cancellation()), forwarded);
@@ -273,7 +281,8 @@ public final class LocalDatabase {
                 0,
                 StepBudget.of(request.dbTimeout(), writeBudget),
                 request.key().filter(_ -> !readsOnly).map(key -> LoggedKey.of(key, request)),
-                request.exact());
+                request.exact(),
+                Optional.empty());
         var encoded = EntryCodec.encode(logged);
         room.checkSize(encoded.size());
         var subject = new Proposal.Subject(

@@ -67,6 +67,18 @@ public final class RequestRegistry {
         return () -> requests.remove(key);
     }
 
+    /// Lists a transaction until [#remove].
+    public TrackedRequest add(Request first) {
+        var tracked = new TrackedRequest(self, numbers.incrementAndGet(), first, new Cancellation(), System.nanoTime());
+        requests.put(tracked.number(), tracked);
+        return tracked;
+    }
+
+    /// A transaction has ended.
+    public void remove(TrackedRequest transaction) {
+        requests.remove(transaction.number());
+    }
+
     /// Answers a question of this node or of another.
     public Answer answer(Question.OfRunning question) {
         return switch (question) {

@@ -3,7 +3,6 @@ package org.rqlite.store.request;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Optional;
 import org.rqlite.api.Column;
 import org.rqlite.api.RefusedException;
 import org.rqlite.api.ResultSink;
@@ -40,11 +39,11 @@ public final class Results {
     public static Served served(Committed committed) {
         if (!(committed.result() instanceof RequestResult.Repeated(var index, var _, var partial)))
             return new Served(committed.index() + 1); // rqlite counts from 1
-        return new Served(index, Optional.empty(), partial ? Served.Answer.PARTIAL : Served.Answer.REPEATED);
+        return new Served(index).repeated(partial);
     }
 
     /// @param qualified whether columns of tables are named `table.column`
-    static void handOver(List<StatementResult> results, boolean qualified, ResultSink sink) {
+    public static void handOver(List<StatementResult> results, boolean qualified, ResultSink sink) {
         for (var each : results) handOver(each, qualified, sink);
     }
 

@@ -4,6 +4,7 @@ package org.rqlite.store.request;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.rqlite.api.IdempotencyKey;
 import org.rqlite.api.Origin;
@@ -13,15 +14,17 @@ import org.rqlite.api.RunningRequests.Entry;
 import org.rqlite.engine.sqlite.Cancellation;
 import org.rqlite.store.peer.Greeting;
 
-/// A request that is running or waiting on this node. Its texts are made only when somebody looks. Any thread.
-final class TrackedRequest {
+/// A request that is running or waiting on this node, or an open transaction. Its texts are made only when somebody
+/// looks. Any thread.
+public final class TrackedRequest {
     static final int SQL_LENGTH_MAX = 1000;
     private static final int NAME_LENGTH_MAX = 128;
     private static final Pattern ID = Pattern.compile("(.{1,255})-[0-9a-f]{8}-[0-9]{1,19}", Pattern.DOTALL);
 
     private final Greeting receiver;
     private final long number;
-    private final Request request;
+    private volatile Request request; // of a transaction, its last call with statements
+    private volatile Supplier<String> transaction = () -> "";
     private final Cancellation cancellation;
     private final long begunNanos;
     private volatile String forwardedTo = "";
@@ -51,11 +54,12 @@ final class TrackedRequest {
 
     /// Whether its key has the same user, name and number.
     boolean has(IdempotencyKey key) {
-        return request.key()
-                .filter(own -> own.number() == key.number()
-                        && own.name().equals(key.name())
-                        && own.user().equals(key.user()))
-                .isPresent();
+        return transaction.get().isEmpty()
+                && request.key()
+                        .filter(own -> own.number() == key.number()
+                                && own.name().equals(key.name())
+                                && own.user().equals(key.user()))
+                        .isPresent();
     }
 
     long number() {
@@ -66,7 +70,16 @@ final class TrackedRequest {
         return request;
     }
 
-    Cancellation cancellation() {
+    /// Shows it as a transaction.
+    ///
+    /// @param state asked by whoever lists it
+    public void show(Request call, Supplier<String> state) {
+        if (!call.statements().isEmpty()) request = call;
+        transaction = state;
+    }
+
+    /// Is cancelled by whoever wants it to stop.
+    public Cancellation cancellation() {
         return cancellation;
     }
 
@@ -95,7 +108,8 @@ final class TrackedRequest {
                 cut(request.origin().user(), NAME_LENGTH_MAX),
                 cut(request.origin().client(), NAME_LENGTH_MAX));
         var age = Duration.ofNanos(ageNanos(nowNanos));
-        return new Entry(id(), request.kind(), sql(), request.statements().size(), origin, age, forwardedTo);
+        return new Entry(
+                id(), request.kind(), sql(), request.statements().size(), origin, age, forwardedTo, transaction.get());
     }
 
     private String sql() {

@@ -63,6 +63,11 @@ final class WatchedSink implements ResultSink {
     }
 
     @Override
+    public void digest(String digest) {
+        sink.digest(digest);
+    }
+
+    @Override
     public void rowsEnd(long elapsedNanos) {
         sink.rowsEnd(elapsedNanos);
     }

@@ -89,8 +89,16 @@ public final class RoomRules implements DraftLoop.Room {
     /// reserve at least, because [#check] refuses it once the reserve is touched.
     @Override
     public long allowedBytes(LoggedRequest request) {
-        var grows = engine.statements(request.statements())
-                .anyMatch(statement -> statement.verb().grows());
+        return allowedBytes(engine.statements(request.statements())
+                .anyMatch(statement -> statement.verb().grows()));
+    }
+
+    /// The same for a transaction, of which nobody knows yet whether it makes the database grow.
+    public long allowedBytes() {
+        return allowedBytes(true);
+    }
+
+    private long allowedBytes(boolean grows) {
         var allowed = Long.MAX_VALUE;
         for (var room : watch.votersOrHere()) {
             var free = room.freeBytes();

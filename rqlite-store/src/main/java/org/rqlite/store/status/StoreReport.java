@@ -42,7 +42,8 @@ public record StoreReport(
     ///
     /// @param backup when the last backup of this node ended
     /// @param verification the last verification that this node knows of
-    public Diagnostic.Section section(Optional<Instant> backup, Optional<Verification.Report> verification) {
+    public Diagnostic.Section section(
+            Optional<Instant> backup, Optional<Verification.Report> verification, Diagnostic transactions) {
         var applied = node.applied();
         var view = node.view();
         var facts = new LinkedHashMap<String, Diagnostic>();
@@ -66,6 +67,7 @@ public record StoreReport(
         facts.put("db_applied_index", Diagnostic.of(applied.at().index() + 1));
         backup.ifPresent(when -> facts.put("last_backup_time", Diagnostic.of(when.toString())));
         verification.ifPresent(report -> facts.put("verification", report.section()));
+        facts.put("transactions", transactions);
         facts.put("apply_timeout", Diagnostic.of(text(config.raft().applyTimeout())));
         facts.put("election_timeout", Diagnostic.of(text(config.raft().electionTimeout())));
         facts.put("heartbeat_timeout", Diagnostic.of(text(config.raft().heartbeatTimeout())));

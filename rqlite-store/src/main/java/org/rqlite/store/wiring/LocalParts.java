@@ -16,9 +16,12 @@ import org.rqlite.store.read.ReadLevels;
 import org.rqlite.store.read.TermRound;
 import org.rqlite.store.request.LocalDatabase;
 import org.rqlite.store.request.NodeLeadership;
+import org.rqlite.store.request.RequestRegistry;
+import org.rqlite.store.request.SlowLog;
 import org.rqlite.store.room.BackupRoom;
 import org.rqlite.store.room.RoomRules;
 import org.rqlite.store.room.RoomWatch;
+import org.rqlite.store.transaction.Transactions;
 
 /// What serves requests on this node without forwarding them, for its own clients and for other nodes alike.
 ///
@@ -30,6 +33,8 @@ record LocalParts(
         ReadIndex readIndex,
         ReadLevels levels,
         RoomWatch rooms,
+        RequestRegistry registry,
+        Transactions transactions,
         LocalDatabase database,
         LocalBackups backups,
         LocalLoads loads) {
@@ -53,25 +58,27 @@ record LocalParts(
         var rooms = new RoomWatch(id, data, config.sqlite().diskReserve(), engine, raft, book, client);
         var rules = new RoomRules(rooms, engine);
         var budget = config.sqlite().writeBudget();
-        var database = new LocalDatabase(raft.proposer(), engine, levels, rules, budget, consensus.counters());
+        var slowLog = new SlowLog(config.slowThreshold());
+        var registry = new RequestRegistry(parts.self().greeting(), slowLog);
+        var transactions = new Transactions(new Transactions.Parts(
+                id, config, raft, engine, levels, rules, registry, around.clock(), around.metrics(), around.halt()));
+        var database =
+                new LocalDatabase(raft.proposer(), engine, levels, rules, budget, consensus.counters(), transactions);
         var proposer = raft.proposer();
         DraftLoop.start(
                 proposer,
                 new DraftLoop.Parts(engine.drafts(), raft.keys(), rules, raft::isReadyLeader, budget, around.halt()));
         raft.watch(() -> {
             if (raft.commitIndex() > raft.applied().at().index()) proposer.applying(System.nanoTime());
+            transactions.look(System.nanoTime());
+            slowLog.look(System.nanoTime());
         });
+        var backupRoom = new BackupRoom(rooms::here, data);
         var backups = new LocalBackups(
-                raft,
-                engine,
-                parts.folder(),
-                levels,
-                data,
-                new BackupRoom(rooms::here, data),
-                around.clock(),
-                consensus.counters());
+                raft, engine, parts.folder(), levels, data, backupRoom, around.clock(), consensus.counters());
         var loads = new LocalLoads(raft, levels, rules, DatabaseFolder.temporary(data), id);
-        return new LocalParts(leadership, wait, readIndex, levels, rooms, database, backups, loads);
+        return new LocalParts(
+                leadership, wait, readIndex, levels, rooms, registry, transactions, database, backups, loads);
     }
 
     /// The time that it takes to notice the loss of a leader and to elect another, plus one second.

@@ -19,8 +19,7 @@ import org.rqlite.store.request.ClusterRequests;
 import org.rqlite.store.request.ForwardCounters;
 import org.rqlite.store.request.Forwarding;
 import org.rqlite.store.request.LeaderSearch;
-import org.rqlite.store.request.RequestRegistry;
-import org.rqlite.store.request.SlowLog;
+import org.rqlite.store.request.TransactionRouting;
 import org.rqlite.store.room.SortGuard;
 import org.rqlite.store.verify.DamageWatch;
 import org.rqlite.store.verify.Verifier;
@@ -81,12 +80,18 @@ record RunningParts(
         var search = new LeaderSearch(local.leadership(), local.leaderWait());
         IntSupplier level = () ->
                 raft.applied().record().map(ReplicatedRecord::featureLevel).orElse(0);
-        var slowLog = new SlowLog(config.slowThreshold());
-        var registry = new RequestRegistry(self.greeting(), slowLog);
+        var registry = local.registry();
         var running = new ClusterRequests(registry, local.leadership(), book::addressOf, client, level);
         var forwarding = new Forwarding(
                 search, client, forwards, level, () -> raft.applied().at().index() + 1);
-        var database = new ClusterDatabase(local.database(), local.levels(), forwarding, registry);
+        var routing = new TransactionRouting(
+                self.id(),
+                local.transactions(),
+                local.levels(),
+                forwarding,
+                () -> raft.applied().members(),
+                book::addressOf);
+        var database = new ClusterDatabase(local.database(), local.levels(), forwarding, registry, routing);
         var backups = new BackupForwarding(local.backups(), search, client, forwards);
         var loads = new ClusterLoads(
                 local.loads(),
@@ -117,7 +122,6 @@ record RunningParts(
         raft.watch(local.rooms()::look);
         raft.watch(new SortGuard(local.rooms(), parts.engine())::look);
         raft.watch(verifier::look);
-        raft.watch(() -> slowLog.look(System.nanoTime()));
         var services = new Services(database, backups, loads, cluster, verifier, running);
         return new RunningParts(consensus, local, membership, cluster, verifier, services);
     }
@@ -145,6 +149,7 @@ record RunningParts(
 
     /// Stops the parts in an order in which none is called after it has stopped.
     void close() {
+        local.transactions().close();
         membership.close();
         consensus.service().close();
         consensus.raft().close();

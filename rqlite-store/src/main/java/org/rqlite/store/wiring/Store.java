@@ -176,7 +176,10 @@ public final class Store implements DiagnosticSource, AutoCloseable {
         var local = running.local();
         var leader = running.cluster().leader();
         return new StoreReport(config, parts.self(), node, parts.engine(), local.rooms(), leader)
-                .section(local.backups().last(), running.verifier().known());
+                .section(
+                        local.backups().last(),
+                        running.verifier().known(),
+                        local.transactions().report());
     }
 
     /// Hands leadership over if [StoreConfig.Ending#stepDown()] is set, this node is the leader, and the cluster has

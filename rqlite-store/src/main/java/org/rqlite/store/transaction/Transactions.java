@@ -1,0 +1,328 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.rqlite.store.transaction;
+
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.rqlite.api.ConsistencyLevel;
+import org.rqlite.api.DatabaseException;
+import org.rqlite.api.Diagnostic;
+import org.rqlite.api.Halt;
+import org.rqlite.api.NotOpenException;
+import org.rqlite.api.OverloadedException;
+import org.rqlite.api.ReadPolicy;
+import org.rqlite.api.RefusedException;
+import org.rqlite.api.Request;
+import org.rqlite.api.ResultSink;
+import org.rqlite.api.Served;
+import org.rqlite.api.TransactionCall;
+import org.rqlite.api.TransactionFailedException;
+import org.rqlite.api.metrics.Metric;
+import org.rqlite.api.metrics.Metrics;
+import org.rqlite.engine.log.ReplicatedRecord;
+import org.rqlite.engine.sqlite.Cancellation;
+import org.rqlite.engine.sqlite.SqliteEngine;
+import org.rqlite.store.StoreConfig;
+import org.rqlite.store.raft.RaftNode;
+import org.rqlite.store.read.ReadLevels;
+import org.rqlite.store.request.RequestRegistry;
+import org.rqlite.store.request.TransactionHome;
+import org.rqlite.store.request.TransactionId;
+import org.rqlite.store.room.RoomRules;
+import org.rqlite.store.transaction.Transaction.Ending;
+
+/// The transactions that this node is the home of, within the bounds of T5. Any thread; blocks.
+///
+/// A call that is refused as a whole has run nothing, and leaves its transaction open, unless it is refused with a
+/// [TransactionFailedException].
+public final class Transactions implements TransactionHome, AutoCloseable {
+    static final int OPEN_MAX = 1024;
+    static final long TRANSCRIPT_BYTES_MAX = 64 << 20;
+
+    private static final long BYTES_MAX = Runtime.getRuntime().maxMemory() / 8;
+    private static final long WAIT_NANOS_MAX = Duration.ofDays(1).toNanos();
+    private static final int TOO_BIG = 18; // SQLite's code
+    private static final String ENDED = "stopped: the transaction has ended";
+
+    private final Parts parts;
+    private final Map<String, Transaction> open = new ConcurrentHashMap<>();
+    private final Semaphore places = new Semaphore(OPEN_MAX);
+    private final AtomicLong bytes = new AtomicLong(); // of all transcripts
+    private final SecureRandom random = new SecureRandom();
+    private final TransactionCounters counters;
+    private final Reservations reservations;
+    private final Steps steps;
+    private final PinnedCalls pinned;
+    private final DraftedCalls drafted;
+    private final Commits commits;
+    private volatile boolean closed;
+
+    /// What transactions need.
+    ///
+    /// @param self this node's id
+    public record Parts(
+            String self,
+            StoreConfig config,
+            RaftNode raft,
+            SqliteEngine engine,
+            ReadLevels levels,
+            RoomRules room,
+            RequestRegistry registry,
+            InstantSource clock,
+            Metrics metrics,
+            Halt halt) {}
+
+    public Transactions(Parts parts) {
+        this.parts = parts;
+        var engine = parts.engine();
+        var budget = parts.config().sqlite().writeBudget();
+        counters = new TransactionCounters(parts.metrics());
+        reservations = new Reservations(
+                parts.raft().proposer().parking(), parts.config().transactions(), counters::revoked);
+        steps = new Steps(
+                engine,
+                parts.clock(),
+                () -> parts.raft()
+                        .applied()
+                        .record()
+                        .map(ReplicatedRecord::lastTimeMillis)
+                        .orElse(0L),
+                budget);
+        pinned = new PinnedCalls(engine, counters);
+        var drafting = new DraftedCall.Parts(engine.drafts(), reservations, parts.room(), budget, counters);
+        drafted = new DraftedCalls(drafting, pinned, parts.halt());
+        commits = new Commits(parts.raft(), drafting, drafted);
+        parts.metrics()
+                .level(
+                        Metric.of(
+                                "rqlite_transactions_open",
+                                "Transactions of several calls that are open on this node."),
+                        open::size);
+        parts.metrics()
+                .level(
+                        Metric.of("rqlite_transactions_waiting", "Transactions that wait for the reservation."),
+                        reservations::waiting);
+    }
+
+    @Override
+    public Served run(Request request, ResultSink results, Cancellation cancellation) {
+        var call = request.call().orElseThrow();
+        var waitNanos = request.timeout().toDays() > 0
+                ? WAIT_NANOS_MAX
+                : request.timeout().toNanos();
+        var patience = new Reservations.Patience(System.nanoTime() + waitNanos, cancellation);
+        var transaction = call.action().begins() ? begin(request, call, cancellation) : find(request, call);
+        if (call.action() == TransactionCall.Action.ROLLBACK) {
+            if (transaction != null) end(transaction, Ending.ROLLED_BACK, "stopped: the transaction was rolled back");
+            return Served.LOCALLY;
+        }
+        if (transaction == null || !(call.action().begins() || transaction.enter(cancellation))) {
+            return notOpen(transaction, request, call, results);
+        }
+        return call(
+                transaction,
+                () -> call.action() == TransactionCall.Action.COMMIT
+                        ? commit(transaction, request, patience, results)
+                        : run(transaction, request, patience, results));
+    }
+
+    private Transaction begin(Request request, TransactionCall call, Cancellation cancellation) {
+        var readsOnly = call.action() == TransactionCall.Action.BEGIN_READ;
+        var immediate = call.action() == TransactionCall.Action.BEGIN_IMMEDIATE;
+        if (immediate && request.kind() == Request.Kind.QUERY)
+            throw new RefusedException("an immediate transaction needs the permission execute");
+        if (!readsOnly) parts.levels().requireReadyLeader();
+        if (!parts.levels().await(request.read())) {
+            var _ = parts.levels()
+                    .await(new ReadPolicy(
+                            ConsistencyLevel.LINEARIZABLE,
+                            Duration.ZERO,
+                            false,
+                            request.read().linearizableTimeout()));
+        }
+        if (closed) throw new NotOpenException();
+        if (!places.tryAcquire())
+            throw OverloadedException.busy(
+                    OPEN_MAX + " transactions are open on this node; see /db/running, and try again later");
+        var transaction = new Transaction(
+                TransactionId.of(parts.self(), readsOnly, random),
+                request,
+                parts.registry().add(request),
+                new SplittableRandom(random.nextLong()));
+        transaction.drafting = immediate;
+        var _ = transaction.enter(cancellation);
+        transaction.listed.show(request, () -> state(transaction));
+        open.put(transaction.id.text(), transaction);
+        return transaction;
+    }
+
+    private @Nullable Transaction find(Request request, TransactionCall call) {
+        var transaction = open.get(call.id());
+        return transaction != null && transaction.user.equals(request.origin().user()) ? transaction : null;
+    }
+
+    /// @param transaction if it is known, but serves another call or has ended
+    private Served notOpen(
+            @Nullable Transaction transaction, Request request, TransactionCall call, ResultSink results) {
+        if (transaction != null) end(transaction, Ending.LOST, "stopped: another call of the transaction has arrived");
+        if (call.action() == TransactionCall.Action.COMMIT && new TransactionId(call.id()).mayWrite()) {
+            parts.levels().requireReadyLeader();
+            return commits.find(request, random.nextLong(), results);
+        }
+        throw TransactionFailedException.lost("the transaction is not open: it has ended, was idle for "
+                + parts.config().transactions().idle().toSeconds()
+                + " seconds, or its node has restarted or no longer leads; run it again");
+    }
+
+    /// Does the work of a call that has entered, and ends the transaction if it cannot go on.
+    private Served call(Transaction transaction, Supplier<Served> work) {
+        try {
+            return work.get();
+        } catch (TransactionFailedException e) {
+            var other = e.isLost() ? Ending.LOST : Ending.FAILED;
+            transaction.endsAs(e.isConflict() ? Ending.CONFLICT : other);
+            throw e;
+        } catch (DatabaseException e) {
+            if (transaction.calls == 0 || transaction.proposed) transaction.endsAs(Ending.FAILED);
+            if (transaction.calls == 0 || !transaction.hasEnded() || e.mayHaveCommitted()) throw e;
+            throw TransactionFailedException.lost(e.getMessage() + "; run the transaction again");
+        } catch (RuntimeException | Error e) { // the client is gone, and may have missed results
+            transaction.endsAs(transaction.proposed ? Ending.UNKNOWN : Ending.LOST);
+            throw e;
+        } finally {
+            reservations.pause(transaction);
+            var ending = transaction.leave();
+            if (ending != null) clear(transaction, ending);
+        }
+    }
+
+    private Served run(Transaction transaction, Request request, Reservations.Patience patience, ResultSink results) {
+        var number = request.call().orElseThrow().number();
+        if (number != transaction.calls + 1) {
+            throw TransactionFailedException.lost("call " + number + " has arrived in the place of call "
+                    + (transaction.calls + 1) + "; run the transaction again");
+        }
+        transaction.listed.show(request, () -> state(transaction));
+        var size = Steps.bytes(request.statements());
+        if (transaction.bytes + size > Math.min(TRANSCRIPT_BYTES_MAX, BYTES_MAX)) {
+            transaction.endsAs(Ending.FAILED);
+            results.failed(
+                    TOO_BIG,
+                    "the statements of the transaction exceed " + (Math.min(TRANSCRIPT_BYTES_MAX, BYTES_MAX) >> 20)
+                            + " MB: split it; nothing was written");
+            return Served.LOCALLY;
+        }
+        charge(transaction, size);
+        try {
+            if (bytes.get() > BYTES_MAX)
+                throw OverloadedException.busy(
+                        "open transactions take all the memory that this node has for them; try again later");
+            runSteps(transaction, request, patience, results);
+        } catch (DatabaseException e) {
+            charge(transaction, -size);
+            throw e;
+        }
+        transaction.calls++;
+        return transaction.hasEnded() ? Served.LOCALLY : Served.LOCALLY.leavingOpen(transaction.id.text());
+    }
+
+    private void charge(Transaction transaction, long size) {
+        transaction.bytes += size;
+        bytes.addAndGet(size);
+    }
+
+    private void runSteps(
+            Transaction transaction, Request request, Reservations.Patience patience, ResultSink results) {
+        var all = steps.of(transaction, request);
+        if (!transaction.drafting && all.stream().noneMatch(Step::writes)) {
+            if (!all.isEmpty()) pinned.run(transaction, all, request.dbTimeout(), patience.cancellation(), results);
+            return;
+        }
+        requireLeader(transaction);
+        parts.room().check(request);
+        parts.engine().pins().release(transaction);
+        reservations.acquire(transaction, patience);
+        transaction.drafting = true;
+        var call = drafted.run(transaction, all, patience, request.firmTimeout());
+        if (call.fatal().isPresent()) transaction.endsAs(Ending.FAILED);
+        reservations.pause(transaction); // a client that reads slowly is silent
+        call.handOver(results);
+    }
+
+    private void requireLeader(Transaction transaction) {
+        if (transaction.calls == 0) parts.levels().requireReadyLeader(); // it can still begin elsewhere
+        else if (!parts.raft().isReadyLeader())
+            throw TransactionFailedException.lost("its node no longer leads; run the transaction again");
+    }
+
+    private Served commit(
+            Transaction transaction, Request request, Reservations.Patience patience, ResultSink results) {
+        if (transaction.transcript.writes() && request.kind() == Request.Kind.QUERY)
+            throw new RefusedException(RefusedException.UNAUTHORIZED);
+        return commits.commit(transaction, request, patience, results);
+    }
+
+    private void end(Transaction transaction, Ending how, String why) {
+        if (transaction.end(how, why)) clear(transaction, how);
+    }
+
+    private void clear(Transaction transaction, Ending how) {
+        open.remove(transaction.id.text());
+        parts.registry().remove(transaction.listed);
+        parts.engine().pins().release(transaction);
+        if (transaction.drafting && !transaction.proposed) drafted.discard(transaction);
+        reservations.release(transaction);
+        charge(transaction, -transaction.bytes);
+        places.release();
+        counters.ended(how);
+    }
+
+    /// Ends the transactions that are silent, cancelled, or left behind by a change of leader. Called often; does not
+    /// block.
+    public void look(long nowNanos) {
+        reservations.look(nowNanos);
+        if (open.isEmpty()) return;
+        var leads = parts.raft().isReadyLeader();
+        var idleNanos = parts.config().transactions().idle().toNanos();
+        for (var transaction : open.values()) {
+            var cancelled = transaction.listed.cancellation().reason();
+            var silentNanos = transaction.silentNanos(nowNanos);
+            // a call that runs finds out by itself, and a first one can then begin elsewhere
+            var deposed = !leads && !transaction.readsOnly && silentNanos > 0;
+            if (cancelled.isEmpty() && !deposed && silentNanos < idleNanos) continue;
+            var _ = Thread.ofVirtual()
+                    .name("transaction-end")
+                    .start(() -> end(transaction, Ending.LOST, cancelled.orElse(ENDED)));
+        }
+    }
+
+    private String state(Transaction transaction) {
+        var activity = transaction.silentNanos(System.nanoTime()) > 0 ? "idle" : "active";
+        if (reservations.isHeldBy(transaction)) return activity + ", holds the reservation";
+        return transaction.drafting ? activity + ", without the reservation" : activity + ", reading";
+    }
+
+    /// What `/status` shows under `store.transactions`.
+    public Diagnostic report() {
+        return Diagnostic.section(Map.of(
+                "open", Diagnostic.of(open.size()),
+                "waiting", Diagnostic.of(reservations.waiting()),
+                "pins", Diagnostic.of(parts.engine().pins().count()),
+                "bytes", Diagnostic.of(bytes.get())));
+    }
+
+    /// Ends all transactions, and takes no more.
+    @Override
+    public void close() {
+        closed = true;
+        for (var transaction : open.values()) end(transaction, Ending.LOST, "stopped: the node is stopping");
+        drafted.close();
+    }
+}
