@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.rqlite.api.ConsistencyLevel.LINEARIZABLE;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -90,8 +91,10 @@ class TransactionClusterTest {
 
             StoreCluster.eventually(
                     () -> assertThatThrownBy(() -> stale.commit(key)).hasMessageStartingWith("lost:"));
+            cluster.awaitEverywhere("SELECT n FROM t", "row 10");
             StoreCluster.eventually(() -> {
-                next.store().services().cluster().stepDown(Optional.of(old.id), StoreCluster.LONG);
+                if (!old.leads())
+                    next.store().services().cluster().stepDown(Optional.of(old.id), Duration.ofSeconds(3));
                 assertThat(old.leads()).isTrue();
             });
             old.execute("UPDATE t SET n = n + 10");

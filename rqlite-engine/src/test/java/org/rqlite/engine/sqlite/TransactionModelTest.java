@@ -77,7 +77,7 @@ class TransactionModelTest {
     private static List<String> histories(String begun) {
         if (begun.length() == LENGTH) return List.of(begun);
         var all = new ArrayList<String>();
-        for (var event : "abcdpABCD".toCharArray()) {
+        for (var event : List.of('a', 'b', 'c', 'd', 'p', 'A', 'B', 'C', 'D')) {
             var possible = !Character.isUpperCase(event) || begun.indexOf(Character.toLowerCase(event)) >= 0;
             if (possible && begun.indexOf(event) < 0) all.addAll(histories(begun + event));
         }
@@ -88,7 +88,8 @@ class TransactionModelTest {
         var expected = counter();
         var entries = new HashMap<Character, LoggedRequest>();
         var pending = new ArrayList<LoggedRequest>();
-        for (var event : history.toCharArray()) {
+        for (var i = 0; i < history.length(); i++) {
+            var event = history.charAt(i);
             if (event == 'p') {
                 node.execute("UPDATE c SET n = n + 1");
                 expected++;

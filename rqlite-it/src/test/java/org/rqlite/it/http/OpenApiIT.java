@@ -170,8 +170,19 @@ class OpenApiIT {
         return client.send(request.build(), BodyHandlers.ofByteArray());
     }
 
-    /// Fills in the id of a request; one that runs is started if it is to be cancelled.
+    /// Fills in the id of a new transaction, or of a request; one that runs is started if it is to be cancelled.
     private String path(Operation operation, Sent sent) {
+        if (operation.path().startsWith("/db/tx/")) {
+            var begin = HttpRequest.newBuilder(uri("/db/tx", ""))
+                    .POST(BodyPublishers.noBody())
+                    .build();
+            var id = Json.parse(client.sendAsync(begin, BodyHandlers.ofString())
+                            .join()
+                            .body())
+                    .at("tx")
+                    .text();
+            return operation.path().replace("{id}", id);
+        }
         if (sent.status() != 202) return operation.path().replace("{id}", "none");
         var endless = "WITH RECURSIVE c(x) AS (VALUES(1) UNION ALL SELECT x FROM c) SELECT count(*) FROM c";
         var query = HttpRequest.newBuilder(uri("/db/statements", ""))
@@ -188,7 +199,9 @@ class OpenApiIT {
         var body = client.sendAsync(list, BodyHandlers.ofString()).join().body();
         assertThat(document.faults(Map.of("$ref", "#/components/schemas/Running"), body, true))
                 .isEmpty();
-        return Json.parse(body).at("requests").list();
+        return Json.parse(body).at("requests").list().stream()
+                .filter(entry -> !entry.at("transaction").isPresent())
+                .toList();
     }
 
     private byte[] body(Operation operation, Sent sent) throws Exception {
