@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rqlite.it.cluster.Json;
 import org.rqlite.testkit.Eventually;
 
 /// A data directory of the release 9b00674, whose log holds a write without an end between acknowledged writes.
@@ -45,6 +46,29 @@ class RescueIT {
             assertThat(node.client().query("SELECT x FROM t ORDER BY rowid"))
                     .isEqualTo(
                             List.of(List.of("in the snapshot"), List.of("before"), List.of("after"), List.of("new")));
+        }
+    }
+
+    @Test
+    @Tag("full")
+    void t1ATransactionBehindASkippedWriteIsKept() throws Exception {
+        try (var node = new TestNode(temp.resolve("data"))) {
+            var unwanted = "INSERT INTO t VALUES('unwanted')";
+            node.start().execute("CREATE TABLE t(x)");
+            node.execute(unwanted);
+            var begun = node.client().send("/db/tx", "{\"statements\":[{\"sql\":\"INSERT INTO t VALUES('kept')\"}]}");
+            var commit = "POST /db/tx/" + Json.parse(begun.body()).at("tx").text() + "/commit";
+            assertThat(node.client().told(commit, "")).startsWith("200");
+            node.crash();
+
+            var recovery = run(
+                    "recover",
+                    "-skip",
+                    position(run("log", node.data().toString()).out(), unwanted),
+                    node.data().toString());
+
+            assertThat(recovery.status()).as(recovery.err()).isZero();
+            assertThat(node.start().client().query("SELECT x FROM t")).isEqualTo(List.of(List.of("kept")));
         }
     }
 

@@ -177,6 +177,11 @@ public final class SqliteEngine implements AutoCloseable {
         return true;
     }
 
+    /// Whether a request of the log moves the fence (T1).
+    public boolean mayWrite(LoggedRequest request) {
+        return TransactionRunner.mayWrite(request, scripts);
+    }
+
     /// The statements of a request.
     ///
     /// @param texts of a request of any kind, let pass by the gate

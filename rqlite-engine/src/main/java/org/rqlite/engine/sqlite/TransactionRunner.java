@@ -32,13 +32,14 @@ record TransactionRunner(Writer writer, ScriptCache scripts, TextRunner texts) {
                 && result instanceof RequestResult.Answered(var results)
                 && !(results.getLast() instanceof Failed)) {
             writer.fence(request.drafted().get().nextFence());
-        } else if (mayWrite(request)) {
+        } else if (mayWrite(request, scripts)) {
             writer.fence(LoggedTransaction.stir(writer.fence(), request.seed()));
         }
         return result;
     }
 
-    private boolean mayWrite(LoggedRequest request) {
+    static boolean mayWrite(LoggedRequest request, ScriptCache scripts) {
+        if (request.drafted().isPresent()) return true;
         if (request.kind() != Request.Kind.REQUEST) return request.kind() == Request.Kind.EXECUTE;
         for (var text : request.statements()) if (!scripts.script(text.sql()).readOnly()) return true;
         return false;

@@ -3,7 +3,9 @@ package org.rqlite.it.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.http.HttpRequest;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rqlite.it.TestNode;
@@ -25,6 +27,7 @@ class FrozenFolderIT {
                 "format-2/three-killed",
                 "format-3/one-killed",
                 "format-4/one-killed",
+                "format-4/transactions",
             })
     void foldersOfEarlierBuildsOpenWhole(String name) {
         try (var cluster = FrozenCluster.thaw(name)) {
@@ -40,6 +43,21 @@ class FrozenFolderIT {
                         .as(name + " " + node)
                         .isEmpty();
             }
+        }
+    }
+
+    @Test
+    void r1AKeyThatOnlyTheSnapshotHoldsIsKnown() {
+        try (var cluster = FrozenCluster.thaw("format-4/transactions")) {
+            var client = cluster.nodes().getFirst().start().client();
+            var insert = client.post("/db/execute", "[\"INSERT INTO person(name) VALUES(random())\"]");
+
+            var answer = client.ask(HttpRequest.newBuilder(insert, (_, _) -> true)
+                    .header("Idempotency-Key", "snapshot.1.0")
+                    .build());
+
+            assertThat(answer.orElseThrow().body())
+                    .isEqualTo("{\"results\":[{\"last_insert_id\":1,\"rows_affected\":1}],\"repeated\":true}");
         }
     }
 }

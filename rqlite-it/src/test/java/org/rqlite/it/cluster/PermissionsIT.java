@@ -34,6 +34,8 @@ class PermissionsIT {
             new Case("GET /db/query?q=SELECT+1", "", "query", "query"),
             new Case("GET /db/query?q=SELECT+zeroblob(99999)&level=strong", "", "query", "query"),
             new Case("GET /db/query?q=SELECT+1&level=linearizable", "", "query", ""),
+            new Case("POST /db/statements", exact("SELECT 1"), "query", "query"),
+            new Case("POST /db/tx", exact("SELECT 1"), "query", "query"),
             new Case("POST /db/request", INSERT, "admin", "Request"),
             new Case("GET /db/backup?fmt=sql", "", "backup", "backup"),
             new Case("POST /db/load", "INSERT INTO t VALUES (1);", "load", "load"),
@@ -163,6 +165,21 @@ class PermissionsIT {
             assertThat(as(node, "query").told("POST /db/query?level=" + level, "[\"DELETE FROM t RETURNING a\"]"))
                     .contains("error");
         }
+        for (var path : List.of("/db/statements", "/db/statements?level=strong", "/db/tx")) {
+            assertThat(as(node, "query").told("POST " + path, exact("DELETE FROM t")))
+                    .contains("\"sqlite_code\":8");
+        }
+        assertThat(as(node, "query").told("POST /db/tx?mode=immediate", "")).contains("needs the permission execute");
+        var begun = Json.parse(
+                as(node, "admin").send("/db/tx", exact("DELETE FROM t")).body());
+        var transaction = "/db/tx/" + begun.at("tx").text();
+        assertThat(as(node, "query").told("POST " + transaction + "?call=2", ""))
+                .startsWith("410");
+        assertThat(as(node, "admin").told("DELETE " + transaction, "")).startsWith("200");
+    }
+
+    private static String exact(String sql) {
+        return "{\"statements\":[{\"sql\":\"" + sql + "\"}]}";
     }
 
     @Tag("full")

@@ -3,18 +3,19 @@ package org.rqlite.store.recovery;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.SequencedMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.rqlite.api.Request;
 import org.rqlite.api.Statement;
 import org.rqlite.engine.log.LoggedRequest;
+import org.rqlite.engine.log.LoggedTransaction;
 import org.rqlite.engine.log.RequestResult;
 import org.rqlite.engine.sqlite.ApplyStoppedException;
 import org.rqlite.engine.sqlite.BrokenDatabaseException;
@@ -143,29 +144,40 @@ public final class StoppedNode implements Refounding.Origin {
 
     /// Applies the requests that are not skipped. How they are grouped does not change the outcome (I2).
     private List<RequestResult> run(RequestGroup group, SqliteEngine engine) {
-        var kept = new ArrayList<LoggedRequest>();
+        var kept = new LinkedHashMap<LogPosition, LoggedRequest>();
         for (var i = 0; i < group.requests().size(); i++) {
             var position = group.positions().get(i);
             var request = group.requests().get(i);
             var skipped = Objects.requireNonNull(plan).skipped().get(position);
             if (skipped != null) {
                 options.progress().accept("skipping request " + position + " (" + skipped.summary() + ")");
-                var writes = request.drafted().isPresent()
-                        || engine.statements(request.statements()).anyMatch(one -> !one.readOnly());
-                if (request.kind() == Request.Kind.EXECUTE || (request.kind() == Request.Kind.REQUEST && writes))
-                    kept.add(request.skipped());
-            } else if (options.verbose()) {
+                if (engine.mayWrite(request)) kept.put(position, request.skipped());
+                continue;
+            }
+            kept.put(position, request);
+            if (options.verbose()) {
                 var first = request.statements().stream().findFirst();
                 var sql = StatementText.shown(first.map(Statement::sql).orElse(""), StatementText.LENGTH_MAX);
                 options.progress().accept("applying request " + position + " (" + sql + ")");
-                kept.add(request);
-                var _ = engine.apply(kept);
-                kept.clear();
-            } else {
-                kept.add(request);
+                apply(kept, engine);
             }
         }
-        var _ = engine.apply(kept);
+        apply(kept, engine);
         return Collections.nCopies(group.requests().size(), new RequestResult.Answered(List.of())); // nobody waits
+    }
+
+    /// Applies requests and forgets them. A skip can make a later transaction fail, on which others were drafted.
+    private void apply(SequencedMap<LogPosition, LoggedRequest> requests, SqliteEngine engine) {
+        var results = engine.apply(List.copyOf(requests.values())).iterator();
+        requests.forEach((position, request) -> {
+            var refused = results.next().equals(LoggedTransaction.REFUSED)
+                    && !request.statements().isEmpty();
+            if (refused && !Objects.requireNonNull(plan).skipped().isEmpty()) {
+                options.progress()
+                        .accept("leaving out the transaction " + position
+                                + ", which was made for another state of the database");
+            }
+        });
+        requests.clear();
     }
 }

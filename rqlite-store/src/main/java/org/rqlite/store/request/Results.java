@@ -42,6 +42,8 @@ public final class Results {
         return new Served(index).repeated(partial);
     }
 
+    /// Hands results over in order.
+    ///
     /// @param qualified whether columns of tables are named `table.column`
     public static void handOver(List<StatementResult> results, boolean qualified, ResultSink sink) {
         for (var each : results) handOver(each, qualified, sink);
