@@ -25,8 +25,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rqlite.api.Diagnostic;
+import org.rqlite.api.ReadPolicy;
 import org.rqlite.api.RefusedException;
+import org.rqlite.api.Request;
 import org.rqlite.api.RunningRequests;
+import org.rqlite.api.Statement;
 import org.rqlite.api.TransactionCall.Action;
 import org.rqlite.api.TransactionFailedException;
 import org.rqlite.engine.sqlite.Pins;
@@ -176,6 +179,15 @@ class TransactionsTest {
         assertThatThrownBy(() -> impatient.run("INSERT INTO b VALUES('second')"))
                 .hasMessageStartingWith("busy:");
         impatient.timeout = StoreCluster.LONG;
+        var hasty = new Request(
+                Request.Kind.EXECUTE,
+                List.of(Statement.of("DELETE FROM a")),
+                false,
+                ReadPolicy.DEFAULT,
+                Duration.ZERO,
+                SHORT);
+        assertThatThrownBy(() -> node.store().services().database().run(hasty, new Collected()))
+                .hasMessageContaining("a transaction holds the database");
         var second = inBackground(() -> impatient.run("INSERT INTO b VALUES('second')"));
         StoreCluster.eventually(
                 () -> assertThat(counted("rqlite_transactions_waiting")).isEqualTo(1));

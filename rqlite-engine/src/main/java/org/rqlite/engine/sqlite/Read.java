@@ -86,10 +86,11 @@ sealed interface Read {
         }
     }
 
-    /// A backup or other work of the node, which runs only once.
-    record Task(ReaderPool.Work work, ReadLimit limit, CompletableFuture<Boolean> done) implements Read {
+    /// A backup, other work of the node, or a call of a transaction, which runs only once.
+    record Task(ReaderPool.Work work, boolean ofClient, ReadLimit limit, CompletableFuture<Boolean> done)
+            implements Read {
         Task(ReaderPool.Work work) {
-            this(work, ReadLimit.of(Duration.ZERO, new Cancellation()), new CompletableFuture<>());
+            this(work, false, ReadLimit.of(Duration.ZERO, new Cancellation()), new CompletableFuture<>());
         }
 
         @Override

@@ -126,7 +126,7 @@ final class ReaderPool implements AutoCloseable {
 
     /// The same within a client's limit.
     void run(Work work, ReadLimit limit) {
-        put(new Read.Task(work, limit, new CompletableFuture<>())).await();
+        put(new Read.Task(work, true, limit, new CompletableFuture<>())).await();
     }
 
     /// Opens a connection that is no part of the pool. The caller closes it.
@@ -177,17 +177,18 @@ final class ReaderPool implements AutoCloseable {
         }
     }
 
-    // backups and the node's own work have places in reserve, so that queries cannot hold them up
+    // backups and the node's own work have places in reserve, so that queries cannot hold them up; transactions,
+    // which cannot run as trials, may use all of them but one
     private boolean hasPlaceFor(Read read) {
-        return placesTaken
-                < (read instanceof Read.Query ? PLACES_PER_READER : PLACES_PER_READER + 1) * config.readers();
+        var reserve = read instanceof Read.Task task ? config.readers() - (task.ofClient() ? 1 : 0) : 0;
+        return placesTaken < PLACES_PER_READER * config.readers() + reserve;
     }
 
     private void defer(Read read) {
         if (closed) read.failSoon(new ReadersClosedException());
         else if (deferred.size() >= config.readQueueSizeMax()) read.failSoon(queueIsFull());
-        else if (read instanceof Read.Query) deferred.addLast(read);
-        else deferred.addFirst(read);
+        else if (read instanceof Read.Task task && !task.ofClient()) deferred.addFirst(read);
+        else deferred.addLast(read);
     }
 
     // the first one, so that extra connections become idle

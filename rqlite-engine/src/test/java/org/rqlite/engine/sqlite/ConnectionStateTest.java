@@ -20,15 +20,15 @@ class ConnectionStateTest {
     @Test
     void s4SettingsInRequestsChangeTheState() {
         try (var engine = TestEngine.open(folder)) {
-            assertThat(engine.engine.connectionState()).isEqualTo(new ConnectionState(false, false, false));
+            assertThat(engine.engine.connectionState().settings()).isEqualTo(new ConnectionState(false, false, false));
 
             engine.execute("PRAGMA foreign_keys = ON");
             engine.execute("SELECT 1; pragma recursive_triggers(yes)");
-            assertThat(engine.engine.connectionState()).isEqualTo(new ConnectionState(true, true, false));
+            assertThat(engine.engine.connectionState().settings()).isEqualTo(new ConnectionState(true, true, false));
 
             engine.request("PRAGMA case_sensitive_like = 1");
             engine.execute("PRAGMA foreign_keys = off", "nonsense");
-            assertThat(engine.engine.connectionState()).isEqualTo(new ConnectionState(false, true, true));
+            assertThat(engine.engine.connectionState().settings()).isEqualTo(new ConnectionState(false, true, true));
         }
     }
 
@@ -62,7 +62,7 @@ class ConnectionStateTest {
             assertThat(engine.rows("SELECT count(*) FROM n")).containsExactly(on ? "3" : "2");
             engine.execute("CREATE TABLE l AS SELECT 'a' LIKE 'A' AS v");
             assertThat(engine.rows("SELECT v FROM l")).containsExactly(on ? "0" : "1");
-            assertThat(engine.engine.connectionState().withLastInsertId(0)).isEqualTo(state);
+            assertThat(engine.engine.connectionState().settings()).isEqualTo(state);
         }
     }
 
@@ -71,7 +71,7 @@ class ConnectionStateTest {
         try (var engine = TestEngine.open(folder)) {
             engine.query("PRAGMA foreign_keys = ON", "PRAGMA case_sensitive_like = ON");
 
-            assertThat(engine.engine.connectionState()).isEqualTo(new ConnectionState(false, false, false));
+            assertThat(engine.engine.connectionState().settings()).isEqualTo(new ConnectionState(false, false, false));
             for (var i = 0; i < 5; i++)
                 assertThat(engine.rows("SELECT 'a' LIKE 'A'")).containsExactly("1");
         }

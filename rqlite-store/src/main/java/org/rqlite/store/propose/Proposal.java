@@ -101,13 +101,15 @@ public final class Proposal {
     /// Tells the client of a request that was taken out of the queue, cancelled or late.
     ///
     /// @param wasRunning whether it was being drafted
-    void end(boolean wasRunning) {
+    /// @param reserved whether a transaction has the reservation
+    void end(boolean wasRunning, boolean reserved) {
+        var holder = reserved ? ": a transaction holds the database, see /db/running at the leader" : "";
         var late = "stopped: the request was still running when its timeout passed";
         var why = wasRunning ? cancelled().or(() -> Optional.of(late)) : cancelled();
         outcome.completeExceptionally(
                 why.isPresent()
                         ? new TransactionFailedException(why.get() + DraftLoop.NOTHING_WRITTEN)
-                        : new OverloadedException("timed out waiting to append to the log"));
+                        : new OverloadedException("timed out waiting to append to the log" + holder));
     }
 
     Optional<LoggedKey> key() {

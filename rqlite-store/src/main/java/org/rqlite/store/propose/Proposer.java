@@ -248,17 +248,19 @@ public final class Proposer implements BatchResults {
     public void expire(long nowNanos) {
         List<Proposal> unsent;
         Optional<Proposal> running;
+        boolean reserved;
         var sent = new ArrayList<Proposal>();
         lock.lock();
         try {
             running = drafts.running();
             running.ifPresent(proposal -> proposal.running(nowNanos));
+            reserved = waiting.isParking();
             unsent = waiting.takeOver(nowNanos);
             inFlight.forEach(batch -> sent.addAll(batch.over(nowNanos)));
         } finally {
             lock.unlock();
         }
-        for (var proposal : unsent) proposal.end(running.equals(Optional.of(proposal)));
+        for (var proposal : unsent) proposal.end(running.equals(Optional.of(proposal)), reserved);
         sent.forEach(proposal ->
                 proposal.outcome().completeExceptionally(new CommitUnknownException("timed out committing log")));
     }

@@ -47,8 +47,7 @@ record Commits(RaftNode raft, DraftedCall.Parts parts, DraftedCalls drafted) {
         reservations.acquire(transaction, patience);
         var base = DraftedCall.Base.of(reservations, parts.drafts());
         if (!base.is(transaction.draftedAt)) {
-            var fatal = drafted.run(transaction, List.of(), patience, request.firmTimeout())
-                    .fatal();
+            var fatal = drafted.run(transaction, List.of(), patience, request.firmTimeout(), _ -> {});
             if (fatal.isPresent())
                 throw TransactionFailedException.lost(fatal.get().message() + DraftLoop.NOTHING_WRITTEN);
         }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.rqlite.api.ResultSink;
@@ -23,8 +24,10 @@ import org.rqlite.store.room.RoomRules;
 
 /// One call of the transaction that holds the reservation, in the draft. If the draft was taken away, the call first
 /// makes it anew from the pending commits and the transcript (T2). One thread at a time.
-final class DraftedCall {
-    private static final long RESULT_BYTES_MAX = 128 << 20;
+final class DraftedCall implements AutoCloseable {
+    // of all calls together, since slow clients keep theirs; small results are always let through
+    private static final long RESULT_BYTES_MAX = Runtime.getRuntime().maxMemory() / 4;
+    private static final long RESULT_BYTES_SMALL = 64 << 10;
     private static final int INTERRUPT = 9; // SQLite's codes
     private static final int FULL = 13;
     private static final int NO_MEMORY = 7;
@@ -37,12 +40,14 @@ final class DraftedCall {
     private long resultBytes;
     private @Nullable Failed fatal;
 
+    /// @param resultBytes that all calls hold
     record Parts(
             Drafts drafts,
             Reservations reservations,
             RoomRules room,
             Duration writeBudget,
-            TransactionCounters counters) {}
+            TransactionCounters counters,
+            AtomicLong resultBytes) {}
 
     /// How an attempt has ended.
     enum Progress {
@@ -99,12 +104,12 @@ final class DraftedCall {
             var result = run(draft, step, transcript.size());
             if (result == null) return stopped();
             var digest = new Digest(step.check().rowid(), null).of(result);
-            if (!step.isExpected()) resultBytes += digest.size();
-            if (resultBytes > RESULT_BYTES_MAX) {
+            var size = step.isExpected() ? 0 : digest.size();
+            resultBytes += size;
+            if (parts.resultBytes().addAndGet(size) > RESULT_BYTES_MAX && resultBytes > RESULT_BYTES_SMALL) {
                 fatal = new Failed(
                         NO_MEMORY,
-                        "the results of the call exceed " + (RESULT_BYTES_MAX >> 20)
-                                + " MB: send fewer statements at once");
+                        "the node has no memory for the results: read fewer rows at once, or read them before the first write");
             } else if (digest.text().isEmpty() && step.writes()) {
                 fatal = digest.failure(); // nobody knows what it has left in the draft
             }
@@ -196,5 +201,11 @@ final class DraftedCall {
             else new Digest(steps.get(i).check().rowid(), sink).of(results.get(i));
         }
         if (fatal != null) sink.failed(fatal.code(), fatal.message());
+    }
+
+    /// Its results are no longer needed.
+    @Override
+    public void close() {
+        parts.resultBytes().addAndGet(-resultBytes);
     }
 }

@@ -7,9 +7,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.rqlite.api.DatabaseException;
 import org.rqlite.api.Halt;
+import org.rqlite.api.StatementResult.Failed;
 import org.rqlite.api.TransactionFailedException;
 import org.rqlite.engine.sqlite.BrokenDatabaseException;
 import org.rqlite.engine.sqlite.Cancellation;
@@ -35,17 +37,31 @@ final class DraftedCalls implements AutoCloseable {
     /// Runs steps. Without any, it rechecks the transaction if the database has changed.
     ///
     /// @param firm whether the end of the patience also stops a statement
+    /// @param then is given the call when it has run
+    /// @return why the transaction cannot go on
     /// @throws TransactionFailedException if the transaction has a conflict or is lost
-    DraftedCall run(Transaction transaction, List<Step> steps, Reservations.Patience patience, boolean firm) {
+    Optional<Failed> run(
+            Transaction transaction,
+            List<Step> steps,
+            Reservations.Patience patience,
+            boolean firm,
+            Consumer<DraftedCall> then) {
         Supplier<Optional<String>> cancelled = () -> patience.cancellation()
                 .reason()
                 .or(() -> Optional.of("stopped: the statement was still running when its timeout passed")
                         .filter(_ -> firm && System.nanoTime() - patience.deadlineNanos() >= 0));
-        var call = new DraftedCall(parts, transaction, steps, cancelled);
+        try (var call = new DraftedCall(parts, transaction, steps, cancelled)) {
+            finish(call, transaction, patience);
+            then.accept(call);
+            return call.fatal();
+        }
+    }
+
+    private void finish(DraftedCall call, Transaction transaction, Reservations.Patience patience) {
         for (var attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
             switch (onThread(call::attempt, patience.cancellation())) {
                 case DONE -> {
-                    return call;
+                    return;
                 }
                 case POSTPONED -> {
                     if (attempt > 0) awaitPending(patience); // it may be too long to fit between them

@@ -134,7 +134,7 @@ final class Reservations {
     void pause(Transaction transaction) {
         lock.lock();
         try {
-            if (!transaction.equals(holder)) return;
+            if (!transaction.equals(holder) || idle) return;
             idle = true;
             idleSinceNanos = System.nanoTime();
         } finally {

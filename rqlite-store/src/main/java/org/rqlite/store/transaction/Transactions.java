@@ -96,7 +96,8 @@ public final class Transactions implements TransactionHome, AutoCloseable {
                         .orElse(0L),
                 budget);
         pinned = new PinnedCalls(engine, counters);
-        var drafting = new DraftedCall.Parts(engine.drafts(), reservations, parts.room(), budget, counters);
+        var drafting =
+                new DraftedCall.Parts(engine.drafts(), reservations, parts.room(), budget, counters, new AtomicLong());
         drafted = new DraftedCalls(drafting, pinned, parts.halt());
         commits = new Commits(parts.raft(), drafting, drafted);
         parts.metrics()
@@ -250,10 +251,11 @@ public final class Transactions implements TransactionHome, AutoCloseable {
         parts.engine().pins().release(transaction);
         reservations.acquire(transaction, patience);
         transaction.drafting = true;
-        var call = drafted.run(transaction, all, patience, request.firmTimeout());
-        if (call.fatal().isPresent()) transaction.endsAs(Ending.FAILED);
-        reservations.pause(transaction); // a client that reads slowly is silent
-        call.handOver(results);
+        var _ = drafted.run(transaction, all, patience, request.firmTimeout(), call -> {
+            if (call.fatal().isPresent()) transaction.endsAs(Ending.FAILED);
+            reservations.pause(transaction); // a client that reads slowly is silent
+            call.handOver(results);
+        });
     }
 
     private void requireLeader(Transaction transaction) {
