@@ -16,11 +16,6 @@ final class Errors {
         return new SQLFeatureNotSupportedException(message, NOT_SUPPORTED);
     }
 
-    static SQLFeatureNotSupportedException noTransactions() {
-        return unsupported("transactions that span calls are not supported: use auto-commit mode, and send statements"
-                + " that must be atomic as one text from BEGIN to COMMIT");
-    }
-
     static SQLFeatureNotSupportedException noType(String type) {
         return unsupported("the type " + type + " is not supported: use a number, a text, bytes, a date or a time");
     }

@@ -89,7 +89,7 @@ interface Features extends DatabaseMetaData {
 
     @Override
     default boolean supportsMultipleTransactions() {
-        return false;
+        return true;
     }
 
     @Override
@@ -274,17 +274,17 @@ interface Features extends DatabaseMetaData {
 
     @Override
     default boolean supportsTransactions() {
-        return false;
+        return true;
     }
 
     @Override
     default boolean supportsTransactionIsolationLevel(int level) {
-        return level == Connection.TRANSACTION_SERIALIZABLE;
+        return level == Connection.TRANSACTION_SERIALIZABLE || level == Connection.TRANSACTION_READ_COMMITTED;
     }
 
     @Override
     default boolean supportsDataDefinitionAndDataManipulationTransactions() {
-        return false;
+        return true;
     }
 
     @Override
@@ -309,7 +309,7 @@ interface Features extends DatabaseMetaData {
 
     @Override
     default boolean supportsSavepoints() {
-        return false;
+        return true;
     }
 
     @Override

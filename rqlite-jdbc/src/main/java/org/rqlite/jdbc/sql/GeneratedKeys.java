@@ -21,7 +21,7 @@ final class GeneratedKeys {
     /// Reads all rows of a result, and keeps those that are keys.
     void add(Command command, Result.Done done) throws SQLException {
         List<@Nullable Object[]> returned = RqliteConnection.drain(done.rows());
-        boolean returns = command.keys() != Command.Keys.LAST_ROWID;
+        boolean returns = command.keys().areRows();
         if (done.rowsAffected() == Statement.SUCCESS_NO_INFO
                 || (returns && done.columns().isEmpty())) {
             missing = new SQLNonTransientException(
@@ -42,6 +42,12 @@ final class GeneratedKeys {
 
     void addRowid(Result.Done done) {
         done.rowid().ifPresent(rowid -> rows.add(new Object[] {rowid}));
+    }
+
+    /// Notes that rows were inserted without a word of their rowids.
+    void untold() {
+        missing = Errors.misuse("within a transaction, a statement has keys only if it asks for them: pass"
+                + " Statement.RETURN_GENERATED_KEYS or the names of the columns");
     }
 
     private static boolean has(List<@Nullable Object[]> returned, Long rowid) {

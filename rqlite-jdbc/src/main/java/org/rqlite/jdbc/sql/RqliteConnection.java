@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.jdbc.sql;
 
+import java.util.Collections;
 import java.sql.Blob;
 import java.sql.Clob;
 import java.sql.Connection;
@@ -34,7 +35,7 @@ import org.rqlite.jdbc.transport.Rows;
 import org.rqlite.jdbc.transport.Sql;
 import org.rqlite.jdbc.transport.Transport;
 
-/// A JDBC connection in auto-commit mode. Threads may share it; their calls take turns.
+/// A JDBC connection. Threads may share it; their calls take turns.
 public final class RqliteConnection implements Connection, ConnectionRefusals, Unwrapped {
     private static final Duration PING_MAX = Duration.ofSeconds(30);
 
@@ -42,10 +43,13 @@ public final class RqliteConnection implements Connection, ConnectionRefusals, U
     private final String url;
     private final String user;
     private final ReentrantLock turn = new ReentrantLock();
-    private long lastInsertId; // guarded by turn
-    private volatile boolean readOnly;
+    private final Session session; // guarded by turn
     private volatile int networkTimeoutMillis;
     private volatile boolean closed;
+
+    private interface Action {
+        void run() throws SQLException;
+    }
 
     /// A connection that owns its transport. Nothing is sent yet.
     ///
@@ -54,6 +58,7 @@ public final class RqliteConnection implements Connection, ConnectionRefusals, U
     /// @param user what `DatabaseMetaData.getUserName()` returns
     public RqliteConnection(Transport transport, String url, String user) {
         this.transport = transport;
+        this.session = new Session(transport);
         this.url = url;
         this.user = user;
     }
@@ -65,26 +70,50 @@ public final class RqliteConnection implements Connection, ConnectionRefusals, U
         turn.lock();
         try {
             checkOpen();
-            Call.Mode mode = readOnly && call.mode() == Call.Mode.READ_WRITE ? Call.Mode.READ_ONLY : call.mode();
-            Exchange exchange = transport.exchange(
-                    new Call(call.statements(), mode, lastInsertId, call.rowsMax(), call.timeout(), call.streamed()));
-            started.accept(exchange);
-            List<Result> results = exchange.run();
-            for (var result : results) {
-                if (result instanceof Result.Done done)
-                    lastInsertId = done.rowid().orElse(lastInsertId);
-            }
-            return results;
+            return session.send(call, started);
         } finally {
             turn.unlock();
         }
     }
 
+    private void inTurn(Action action) throws SQLException {
+        turn.lock();
+        try {
+            checkOpen();
+            action.run();
+        } finally {
+            turn.unlock();
+        }
+    }
+
+    /// Checks that a text fits the commit mode, before it is sent.
+    void admit(Script script) throws SQLException {
+        session.admit(script);
+    }
+
     /// The columns that a text would return. It is compiled, not run.
-    List<Column> describe(String sql) throws SQLException {
-        Result.Done done = ask(new Sql(sql, List.of()), Call.Mode.DESCRIBE);
+    List<Column> describe(Script script) throws SQLException {
+        var sql = new Sql(script.text(), List.of());
+        var mode = Call.Mode.DESCRIBE;
+        // a node describes by the committed schema
+        if (session.hasChangedSchema() && script.isSubquery()) {
+            sql = new Sql(script.withoutRows(), Collections.nCopies(script.parameterCount(), 0L));
+            mode = Call.Mode.READ_ONLY;
+        } else if (session.hasChangedSchema() && script.changesRows() && !script.hasReturning()) {
+            return List.of();
+        }
+        Result.Done done = ask(sql, mode);
         done.rows().close();
         return done.columns();
+    }
+
+    /// The version of SQLite on the nodes. Asking begins no transaction.
+    String sqliteVersion() throws SQLException {
+        var sql = new Sql("SELECT sqlite_version()", List.of());
+        var results = new ArrayList<Result>();
+        inTurn(() -> results.addAll(session.sendAlone(
+                new Call(List.of(sql), Call.Mode.READ_ONLY, 0, 0, Duration.ZERO, false), exchange -> {})));
+        return String.valueOf(drain(done(results.get(0)).rows()).get(0)[0]);
     }
 
     /// All rows of a query of the driver's own.
@@ -156,11 +185,6 @@ public final class RqliteConnection implements Connection, ConnectionRefusals, U
         return Script.parse(sql);
     }
 
-    private SQLException inAutoCommit() throws SQLException {
-        checkOpen();
-        return new SQLNonTransientException("there is no transaction: the connection is in auto-commit mode", "25000");
-    }
-
     @Override
     public Statement createStatement() throws SQLException {
         checkOpen();
@@ -223,74 +247,76 @@ public final class RqliteConnection implements Connection, ConnectionRefusals, U
 
     @Override
     public void setAutoCommit(boolean autoCommit) throws SQLException {
-        checkOpen();
-        if (!autoCommit) throw Errors.noTransactions();
+        inTurn(() -> session.autoCommit(autoCommit));
     }
 
     @Override
     public boolean getAutoCommit() throws SQLException {
         checkOpen();
-        return true;
+        return session.isAutoCommit();
     }
 
     @Override
     public void commit() throws SQLException {
-        throw inAutoCommit();
+        inTurn(session::commit);
     }
 
     @Override
     public void rollback() throws SQLException {
-        throw inAutoCommit();
+        inTurn(session::rollback);
     }
 
     @Override
     public Savepoint setSavepoint() throws SQLException {
-        throw Errors.noTransactions();
+        return savepoint(null);
     }
 
     @Override
     public Savepoint setSavepoint(String name) throws SQLException {
-        throw Errors.noTransactions();
+        if (name == null) throw Errors.invalid("the name of the savepoint is null");
+        return savepoint(name);
+    }
+
+    private Savepoint savepoint(@Nullable String name) throws SQLException {
+        turn.lock();
+        try {
+            checkOpen();
+            return session.setSavepoint(name);
+        } finally {
+            turn.unlock();
+        }
     }
 
     @Override
     public void rollback(Savepoint savepoint) throws SQLException {
-        throw Errors.noTransactions();
+        inTurn(() -> session.rollback(savepoint));
     }
 
     @Override
     public void releaseSavepoint(Savepoint savepoint) throws SQLException {
-        throw Errors.noTransactions();
+        inTurn(() -> session.release(savepoint));
     }
 
     @Override
     public void setTransactionIsolation(int level) throws SQLException {
-        checkOpen();
-        // JDBC lets a driver use a stricter level than it is asked for
-        if (level != TRANSACTION_READ_UNCOMMITTED
-                && level != TRANSACTION_READ_COMMITTED
-                && level != TRANSACTION_REPEATABLE_READ
-                && level != TRANSACTION_SERIALIZABLE) {
-            throw Errors.invalid("there is no isolation level " + level);
-        }
+        inTurn(() -> session.isolation(level));
     }
 
     @Override
     public int getTransactionIsolation() throws SQLException {
         checkOpen();
-        return TRANSACTION_SERIALIZABLE;
+        return session.isolation();
     }
 
     @Override
     public boolean isReadOnly() throws SQLException {
         checkOpen();
-        return readOnly;
+        return session.isReadOnly();
     }
 
     @Override
     public void setReadOnly(boolean value) throws SQLException {
-        checkOpen();
-        readOnly = value;
+        inTurn(() -> session.readOnly(value));
     }
 
     @Override
@@ -402,14 +428,10 @@ public final class RqliteConnection implements Connection, ConnectionRefusals, U
     @Override
     public void setNetworkTimeout(Executor executor, int millis) throws SQLException {
         Errors.notNegative("the timeout", millis);
-        turn.lock();
-        try {
-            checkOpen();
+        inTurn(() -> {
             transport.networkTimeout(Duration.ofMillis(millis));
             networkTimeoutMillis = millis;
-        } finally {
-            turn.unlock();
-        }
+        });
     }
 
     @Override
@@ -421,7 +443,8 @@ public final class RqliteConnection implements Connection, ConnectionRefusals, U
     @Override
     public void abort(Executor executor) throws SQLException {
         if (executor == null) throw Errors.invalid("the executor is null");
-        close(); // it waits for nothing, so it needs no other thread
+        closed = true;
+        transport.close(); // it waits for nothing, so it needs no other thread
     }
 
     @Override
@@ -432,6 +455,14 @@ public final class RqliteConnection implements Connection, ConnectionRefusals, U
     @Override
     public void close() {
         closed = true;
+        // a call of another thread is cut off instead, which also ends its transaction
+        if (turn.tryLock()) {
+            try {
+                session.abandon();
+            } finally {
+                turn.unlock();
+            }
+        }
         transport.close();
     }
 }

@@ -77,7 +77,7 @@ final class RqliteMetadata implements Features, Traits, Unwrapped {
     public String getDatabaseProductVersion() throws SQLException {
         if (sqliteVersion == null)
             sqliteVersion =
-                    String.valueOf(connection.select("SELECT sqlite_version()").get(0)[0]);
+                    connection.sqliteVersion();
         return sqliteVersion;
     }
 

@@ -84,7 +84,7 @@ final class RqlitePreparedStatement extends RqliteStatement implements Setters {
     public @Nullable ResultSetMetaData getMetaData() throws SQLException {
         ResultSet open = getResultSet();
         if (open != null && !open.isClosed()) return open.getMetaData();
-        List<Column> columns = connection.describe(command.script().text());
+        List<Column> columns = connection.describe(command.script());
         return columns.isEmpty() ? null : new ResultColumns(columns, null);
     }
 

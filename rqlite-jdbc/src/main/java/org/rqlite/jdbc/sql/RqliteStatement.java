@@ -39,7 +39,7 @@ abstract class RqliteStatement extends StatementSettings {
 
     final boolean run(Bound bound) throws SQLException {
         Script script = bound.command().script();
-        if (bound.command().keys() != Command.Keys.LAST_ROWID) {
+        if (bound.command().keys().areRows()) {
             update(bound);
             return false;
         }
@@ -54,7 +54,8 @@ abstract class RqliteStatement extends StatementSettings {
         } else {
             // SQLite has the last word, and so a text that it does not understand gets its own error
             reset();
-            if (connection.describe(script.text()).isEmpty()) throw Errors.noRows();
+            connection.admit(script);
+            if (connection.describe(script).isEmpty()) throw Errors.noRows();
             open(bound, Call.Mode.READ_WRITE);
         }
         if (result == null) throw Errors.noRows();
@@ -93,11 +94,11 @@ abstract class RqliteStatement extends StatementSettings {
         return updateCount;
     }
 
-    private static Script checked(Bound bound) throws SQLException {
+    private Script checked(Bound bound) throws SQLException {
         Script script = bound.command().script();
-        if (!script.endsWithTemporary()) return script;
-        throw Errors.unsupported("a temporary table, view or trigger lasts for one call only: send it in one text or"
-                + " batch with the statements that use it");
+        if (!script.endsWithTemporary() || !connection.getAutoCommit()) return script;
+        throw Errors.unsupported("a temporary table, view or trigger lasts for one transaction only: send it in one"
+                + " text, batch or transaction with the statements that use it");
     }
 
     private static void checkUpdate(Bound bound) throws SQLException {
@@ -114,7 +115,7 @@ abstract class RqliteStatement extends StatementSettings {
                 && results.get(0) instanceof Result.Failed failed
                 && failed.error().getErrorCode() == SQLITE_ERROR
                 && String.valueOf(failed.error().getMessage()).contains("no such column: " + Command.ROWID)) {
-            statements.replaceAll(bound -> new Bound(Command.of(bound.command().script()), bound.arguments()));
+            statements.replaceAll(bound -> new Bound(Command.withLastRowid(bound.command().script()), bound.arguments()));
             return send(statements, Call.Mode.READ_WRITE, 0, false);
         }
         return results;
@@ -123,7 +124,14 @@ abstract class RqliteStatement extends StatementSettings {
     private List<Result> send(List<Bound> statements, Call.Mode mode, long limit, boolean streamed)
             throws SQLException {
         var texts = new ArrayList<Sql>(statements.size());
-        for (var bound : statements) texts.add(new Sql(bound.command().text(), bound.arguments()));
+        boolean untold = false;
+        for (var bound : statements) {
+            Command command = bound.command();
+            connection.admit(command.script());
+            texts.add(new Sql(command.text(), bound.arguments(), command.needsRowid()));
+            untold |= command.keys() == Command.Keys.UNASKED && command.script().inserts();
+        }
+        if (untold && !connection.getAutoCommit()) generated.untold();
         var call = new Call(texts, mode, 0, limit, Duration.ofSeconds(timeoutSeconds), streamed);
         try {
             return connection.send(call, exchange -> running = exchange);
@@ -135,6 +143,7 @@ abstract class RqliteStatement extends StatementSettings {
     final void add(Bound bound) throws SQLException {
         checkOpen();
         checkUpdate(bound);
+        connection.admit(bound.command().script());
         batch.add(bound);
     }
 

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class Script {
     private static final Set<String> QUERIES = Set.of("SELECT", "VALUES", "EXPLAIN");
     private static final Set<String> CHANGES = Set.of("INSERT", "REPLACE", "UPDATE", "DELETE");
+    private static final Set<String> DEFINITIONS = Set.of("CREATE", "ALTER", "DROP");
     private static final int PARAMETERS_MAX = 250_000; // SQLITE_MAX_VARIABLE_NUMBER of the nodes
 
     private final String text;
@@ -21,6 +22,8 @@ final class Script {
     private final String verb; // of the last statement
     private final boolean single;
     private final boolean onlyReads;
+    private final boolean changesSchema;
+    private final boolean spansCalls;
     private final int parameterCount;
 
     private Script(String text, List<List<Token>> statements) throws SQLException {
@@ -28,24 +31,28 @@ final class Script {
         last = new ArrayList<>();
         int count = 0;
         boolean reads = !statements.isEmpty();
+        boolean defines = false;
         for (var statement : statements) {
             last.clear();
             for (var token : statement) {
                 if (token.depth() == 0) last.add(token);
             }
             reads &= QUERIES.contains(verbOf(last));
+            defines |= DEFINITIONS.contains(verbOf(last));
             count += parametersOf(statement);
             if (count > PARAMETERS_MAX) throw tooManyParameters();
         }
         verb = verbOf(last);
         single = statements.size() == 1;
         onlyReads = reads;
+        changesSchema = defines;
+        spansCalls = spansCalls(statements);
         parameterCount = count;
     }
 
     /// Reads a text of any number of statements.
     ///
-    /// @throws SQLException if it needs a transaction that spans calls, or has JDBC escapes
+    /// @throws SQLException if it has JDBC escapes
     static Script parse(@Nullable String text) throws SQLException {
         if (text == null) throw Errors.invalid("the SQL text is null");
         var statements = new ArrayList<List<Token>>();
@@ -61,7 +68,6 @@ final class Script {
             }
         }
         if (!current.isEmpty()) statements.add(current);
-        checkTransactions(statements);
         return new Script(text, statements);
     }
 
@@ -77,7 +83,7 @@ final class Script {
         return Token.match(tokens, at, "CREATE", "TEMP") || Token.match(tokens, at, "CREATE", "TEMPORARY");
     }
 
-    private static void checkTransactions(List<List<Token>> statements) throws SQLException {
+    private static boolean spansCalls(List<List<Token>> statements) {
         var open = new ArrayList<String>(); // savepoints; a BEGIN has the empty name
         for (var statement : statements) {
             Token first = statement.get(0);
@@ -87,16 +93,16 @@ final class Script {
             } else if (first.is("SAVEPOINT")) {
                 open.add(name);
             } else if (first.is("RELEASE")) {
-                if (!open.contains(name)) throw Errors.noTransactions();
+                if (!open.contains(name)) return true;
                 open.subList(open.lastIndexOf(name), open.size()).clear();
             } else if (first.is("COMMIT") || first.is("END") || first.is("ROLLBACK")) {
-                if (open.isEmpty()) throw Errors.noTransactions();
+                if (open.isEmpty()) return true;
                 boolean toSavepoint = statement.stream().anyMatch(token -> token.is("TO"));
                 open.subList(toSavepoint ? open.lastIndexOf(name) + 1 : 0, open.size())
                         .clear();
             }
         }
-        if (!open.isEmpty()) throw Errors.noTransactions();
+        return !open.isEmpty();
     }
 
     private static String verbOf(List<Token> outer) {
@@ -155,6 +161,36 @@ final class Script {
     /// Whether its last statement is sure to have columns. Of a `PRAGMA` only SQLite knows that.
     boolean returnsRows() {
         return QUERIES.contains(verb) || hasReturning();
+    }
+
+    /// Whether it leaves a transaction or a savepoint open, or ends one that it has not begun.
+    boolean spansCalls() {
+        return spansCalls;
+    }
+
+    boolean changesSchema() {
+        return changesSchema;
+    }
+
+    /// Whether it could stand in parentheses.
+    boolean isSubquery() {
+        return single && onlyReads && !verb.equals("EXPLAIN");
+    }
+
+    /// A query with the columns of this one, which must be one that [#isSubquery].
+    String withoutRows() {
+        var query = text.substring(last.get(0).start(), last.get(last.size() - 1).end());
+        return "SELECT * FROM (" + query + ") LIMIT 0";
+    }
+
+    /// The table as it is written in the last statement, which must be one that [#changesRows]; empty if it has none.
+    String target() {
+        int at = inserts() ? find("INTO") : find(verb);
+        if (verb.equals("DELETE")) at++;
+        if (Token.match(last, at, "UPDATE", "OR")) at += 2;
+        int end = Token.match(last, at + 2, ".") ? at + 3 : at + 1;
+        if (at < 0 || end >= last.size()) return "";
+        return text.substring(last.get(at + 1).start(), last.get(end).end());
     }
 
     boolean isPragma() {

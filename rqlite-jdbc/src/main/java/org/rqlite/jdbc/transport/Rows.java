@@ -18,6 +18,15 @@ public interface Rows extends AutoCloseable {
     @Override
     default void close() {}
 
+    /// The rows of a statement that has failed after them.
+    static Rows thenFailing(Rows rows, SQLException failure) {
+        return () -> {
+            var row = rows.next();
+            if (row == null) throw failure;
+            return row;
+        };
+    }
+
     /// Rows that are in memory.
     static Rows of(List<@Nullable Object[]> rows) {
         Iterator<@Nullable Object[]> rest = rows.iterator();

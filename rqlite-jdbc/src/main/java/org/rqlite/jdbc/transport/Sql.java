@@ -8,4 +8,10 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param text one statement or several
 /// @param arguments each a `Long`, a `Double`, a `String`, a `byte[]` or null; not changed afterwards
-public record Sql(String text, List<@Nullable Object> arguments) {}
+/// @param needsRowid whether a transaction must tell the rowid that it inserts, and then keep to it
+public record Sql(String text, List<@Nullable Object> arguments, boolean needsRowid) {
+    /// A text whose rowid nobody asks for.
+    public Sql(String text, List<@Nullable Object> arguments) {
+        this(text, arguments, false);
+    }
+}

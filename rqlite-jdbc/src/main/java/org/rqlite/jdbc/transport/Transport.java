@@ -9,6 +9,14 @@ public interface Transport extends AutoCloseable {
     /// Prepares a call; nothing is sent yet. Rows of earlier calls stay readable.
     Exchange exchange(Call call);
 
+    /// Prepares a transaction; nothing is sent yet.
+    ///
+    /// @param lastInsertId what `last_insert_rowid()` starts with
+    NodeTransaction transaction(NodeTransaction.Mode mode, long lastInsertId);
+
+    /// For how long after its first failure a call is tried again; zero means never.
+    Duration failoverTimeout();
+
     /// Whether a node answers within this time, which must be positive.
     boolean ping(Duration timeout);
 

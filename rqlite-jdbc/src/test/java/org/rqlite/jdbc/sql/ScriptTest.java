@@ -81,11 +81,28 @@ class ScriptTest {
                 "BEGIN; DELETE FROM t",
                 "BEGIN; COMMIT; BEGIN",
                 "SAVEPOINT a; SAVEPOINT b; RELEASE b",
-                "SAVEPOINT a; ROLLBACK TO a",
-                "SELECT {fn now()}"
+                "SAVEPOINT a; ROLLBACK TO a"
             })
-    void refusesOpenTransactionsAndEscapes(String sql) {
-        assertThatThrownBy(() -> Script.parse(sql)).isInstanceOf(SQLFeatureNotSupportedException.class);
+    void findsTransactionsThatSpanCalls(String sql) throws SQLException {
+        assertThat(Script.parse(sql).spansCalls()).isTrue();
+    }
+
+    @Test
+    void refusesEscapes() {
+        assertThatThrownBy(() -> Script.parse("SELECT {fn now()}")).isInstanceOf(SQLFeatureNotSupportedException.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "INSERT OR IGNORE INTO main.[a b](x) VALUES (1)",
+                "WITH c AS (SELECT 1) REPLACE INTO main.[a b] SELECT * FROM c",
+                "UPDATE OR FAIL main.[a b] SET x = 1 FROM c",
+                "SELECT 1; UPDATE main.[a b] SET x = 1",
+                "DELETE FROM main.[a b]"
+            })
+    void findsTheTableThatIsChanged(String sql) throws SQLException {
+        assertThat(Script.parse(sql).target()).isEqualTo("main.[a b]");
     }
 
     @ParameterizedTest
@@ -98,6 +115,7 @@ class ScriptTest {
             })
     void acceptsTransactionsWithinOneText(String sql) throws SQLException {
         assertThat(Script.parse(sql).isSingle()).isFalse();
+        assertThat(Script.parse(sql).spansCalls()).isFalse();
     }
 
     @ParameterizedTest
@@ -137,6 +155,7 @@ class ScriptTest {
                     .collect(Collectors.joining());
             try {
                 var script = Script.parse(sql);
+                if (script.changesRows()) assertThat(sql).contains(script.target());
                 if (script.changesRows())
                     assertThat(script.returning("x").replace(" RETURNING x ", ""))
                             .isEqualTo(sql);
