@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.it.cluster;
 
+import org.rqlite.it.history.SerializabilityCheck;
+import org.rqlite.it.history.ListAction;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -19,10 +21,11 @@ import org.rqlite.it.history.RegisterAction;
 import org.rqlite.it.history.RegisterCheck;
 import org.rqlite.it.history.Verdict;
 
-/// A stretch of a run with rows of its own, so that each history stays short: registers, a list, a bank.
+/// A stretch of a run with rows of its own, so that each history stays short: registers, lists, a bank.
 final class Epoch {
     static final int REGISTERS = 8;
     static final int ACCOUNTS = 4;
+    static final int LISTS = 6;
     static final long BALANCE = 1000;
 
     private static final int KEPT = 2; // epochs: clients may still be within the last one
@@ -33,6 +36,7 @@ final class Epoch {
             "CREATE TABLE IF NOT EXISTS appended (place INTEGER PRIMARY KEY, epoch INTEGER, key INTEGER)",
             "CREATE INDEX IF NOT EXISTS appended_epoch ON appended (epoch)",
             "CREATE TABLE IF NOT EXISTS account (epoch INTEGER, n INTEGER, balance INTEGER, PRIMARY KEY (epoch, n))",
+            "CREATE TABLE IF NOT EXISTS list (epoch INTEGER, n INTEGER, items TEXT, PRIMARY KEY (epoch, n))",
             "CREATE TABLE IF NOT EXISTS ledger (epoch INTEGER, id INTEGER)",
             "CREATE INDEX IF NOT EXISTS ledger_epoch ON ledger (epoch)");
 
@@ -45,6 +49,7 @@ final class Epoch {
             .toList();
     private final Recorder<CollectionAction> appended = new Recorder<>();
     private final Recorder<BankAction> bank = new Recorder<>();
+    private final Recorder<List<ListAction>> lists = new Recorder<>();
     private final Map<String, Recorder<CollectionAction.ReadAll>> local = new ConcurrentHashMap<>();
 
     Epoch(int number) {
@@ -59,7 +64,7 @@ final class Epoch {
     /// if done twice.
     List<String> rows() {
         var rows = new ArrayList<String>();
-        for (var table : List.of("appended", "account", "ledger")) {
+        for (var table : List.of("appended", "account", "ledger", "list")) {
             rows.add("DELETE FROM %s WHERE epoch < %d".formatted(table, number - KEPT));
         }
         for (var n = 0; n < REGISTERS; n++) {
@@ -68,6 +73,7 @@ final class Epoch {
         for (var n = 0; n < ACCOUNTS; n++) {
             rows.add("INSERT OR IGNORE INTO account VALUES (%d, %d, %d)".formatted(number, n, BALANCE));
         }
+        for (var n = 0; n < LISTS; n++) rows.add("INSERT OR IGNORE INTO list VALUES (%d, %d, '')".formatted(number, n));
         return rows;
     }
 
@@ -88,6 +94,11 @@ final class Epoch {
         return bank;
     }
 
+    /// Transactions on the lists.
+    Recorder<List<ListAction>> listHistory() {
+        return lists;
+    }
+
     /// Reads at level `none` of one process.
     Recorder<CollectionAction.ReadAll> localHistory(String process) {
         return local.computeIfAbsent(process, _ -> new Recorder<>());
@@ -103,6 +114,7 @@ final class Epoch {
         }
         require(CollectionCheck.ordered(appended.history()), replay + ": list");
         require(BankCheck.check(BALANCES, bank.history()), replay + ": bank");
+        require(SerializabilityCheck.check(lists.history()), replay + ": transactions");
         local.forEach((process, reads) ->
                 require(MonotonicCheck.check(reads.history()), replay + ": local reads of " + process));
     }
@@ -121,6 +133,7 @@ final class Epoch {
         registers.forEach(each -> all.addAll(each.history()));
         all.addAll(appended.history());
         all.addAll(bank.history());
+        all.addAll(lists.history());
         return all.stream().filter(operation -> operation.fate() == fate).count();
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.it.cluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,6 +18,7 @@ import org.rqlite.testkit.Eventually;
 /// Faults, one after the other, under clients whose histories are checked after each.
 final class FaultRun {
     private static final int CLIENTS = 16;
+    private static final int DRIVERS = 4;
     private static final String ONLY = System.getProperty("rqlite.fault-kinds", ""); // names with commas; all if empty
     private static final Duration CALM = Duration.ofMillis(200);
 
@@ -51,7 +53,7 @@ final class FaultRun {
     private void run(String name, int faults) {
         var replay = "-Drqlite.seed=" + seed;
         var started = System.nanoTime();
-        try (var workload = Workload.start(cluster, CLIENTS, random.nextLong(), replay)) {
+        try (var workload = Workload.start(cluster, CLIENTS, DRIVERS, random.nextLong(), replay)) {
             var number = 0;
             for (var fault : order(faults)) {
                 Eventually.pause(CALM);
@@ -63,10 +65,11 @@ final class FaultRun {
                 }
             }
             workload.end();
+            assertThat(workload.transactions()).as(replay).containsKeys("transfers", "list changes");
             var index = cluster.checkSameEverywhere();
             System.out.printf(
-                    "%s: seed=%d faults=%d %s operations=%d unknown=%d lost=0 stale=0 divergent=0 index=%d seconds=%d%n",
-                    name, seed, faults, struck, workload.done(), workload.unknown(), index, seconds(started));
+                    "%s: seed=%d faults=%d %s operations=%d unknown=%d transactions=%s lost=0 stale=0 divergent=0 index=%d seconds=%d%n",
+                    name, seed, faults, struck, workload.done(), workload.unknown(), workload.transactions(), index, seconds(started));
         }
     }
 

@@ -9,7 +9,8 @@ import org.rqlite.it.fault.SmallDisk;
 import org.rqlite.testkit.Tier;
 
 /// Sixteen clients of three nodes under faults of every kind: nothing acknowledged is lost, nothing is stale, nothing
-/// is there twice, and in the end all nodes hold the same (I1, I2, I4, A7, S9).
+/// is there twice, and in the end all nodes hold the same (I1, I2, I4, A7, S9). Four more clients run transactions
+/// through the JDBC driver, which are serializable and whose outcomes are all known.
 ///
 /// The quick tier draws six kinds of fault, and the full tier goes through all of them. Disks get full only where the
 /// user may mount a tmpfs.

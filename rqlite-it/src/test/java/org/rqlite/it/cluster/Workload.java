@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.it.cluster;
 
+import java.util.function.Consumer;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.Map;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,39 +25,60 @@ final class Workload implements AutoCloseable {
     private final List<Thread> threads = new ArrayList<>();
     private final AtomicIntegerArray within; // the epoch of which each client is doing something
     private final ConcurrentLinkedQueue<Throwable> broken = new ConcurrentLinkedQueue<>();
+    private final Map<String, Long> transactions = new ConcurrentSkipListMap<>();
+    private final boolean usesDriver;
     private volatile Epoch epoch = new Epoch(0);
     private volatile boolean ended;
     private long done;
     private long unknown;
 
-    private Workload(TestCluster cluster, int clients, long seed, String replay) {
+    private Workload(TestCluster cluster, int clients, int drivers, long seed, String replay) {
         this.cluster = cluster;
         this.replay = replay;
         this.random = new SplittableRandom(seed);
-        this.within = new AtomicIntegerArray(clients);
+        this.within = new AtomicIntegerArray(clients + drivers);
+        this.usesDriver = drivers > 0;
     }
 
     /// Makes the tables and lets the clients begin.
     ///
     /// @param replay told in failures
     static Workload start(TestCluster cluster, int clients, long seed, String replay) {
-        var workload = new Workload(cluster, clients, seed, replay);
+        return start(cluster, clients, 0, seed, replay);
+    }
+
+    /// The same with further clients that run transactions through the JDBC driver, which earlier builds cannot serve.
+    static Workload start(TestCluster cluster, int clients, int drivers, long seed, String replay) {
+        var workload = new Workload(cluster, clients, drivers, seed, replay);
         workload.insist(Epoch.SCHEMA);
         workload.insist(workload.epoch.rows());
         for (var client = 0; client < clients; client++) {
             var number = client;
             var does = new WorkloadClient(client, cluster.nodes(), workload.random.split(), workload.unique);
-            workload.threads.add(Thread.ofVirtual().start(() -> workload.run(number, does)));
+            workload.threads.add(Thread.ofVirtual().start(() -> workload.run(number, does::step)));
+        }
+        for (var client = clients; client < clients + drivers; client++) {
+            var number = client;
+            var does = workload.driver(number);
+            workload.threads.add(Thread.ofVirtual().start(() -> {
+                try (does) {
+                    workload.run(number, does::step);
+                }
+            }));
         }
         return workload;
     }
 
-    private void run(int client, WorkloadClient does) {
+    private TransactionClient driver(int number) {
+        return new TransactionClient(number, cluster, random.split(), unique, transactions);
+    }
+
+    private void run(int client, Consumer<Epoch> step) {
         try {
             while (!ended) {
                 var now = epoch;
                 within.set(client, now.number());
-                if (now == epoch) does.step(now); // else it may have been left while nobody was seen within
+                if (now == epoch) step.accept(now); // else it may have been left while nobody was seen within
             }
         } catch (RuntimeException | Error e) {
             broken.add(e);
@@ -98,6 +122,11 @@ final class Workload implements AutoCloseable {
         if (!broken.isEmpty()) throw new AssertionError(replay + ": a client ended", broken.peek());
         var reader = new WorkloadClient(threads.size(), cluster.nodes(), random.split(), unique);
         cluster.nodes().forEach(node -> reader.readAll(over, node));
+        if (usesDriver) {
+            try (var last = driver(threads.size())) {
+                Eventually.await(ANSWERED_MAX, () -> replay + ": " + transactions, () -> last.readLists(over));
+            }
+        }
         over.check(replay + " " + fault);
         done += over.count(Fate.OK);
         unknown += over.count(Fate.UNKNOWN);
@@ -112,6 +141,11 @@ final class Workload implements AutoCloseable {
     /// Operations that were answered, in the epochs checked.
     long done() {
         return done;
+    }
+
+    /// How many transactions of each kind have committed, and how many have failed with each SQLState.
+    Map<String, Long> transactions() {
+        return transactions;
     }
 
     /// Operations of unknown fate, in the epochs checked.

@@ -313,8 +313,6 @@ class JdbcObjectsIT {
                 rows::previous,
                 () -> rows.updateInt(1, 1),
                 () -> rows.getArray(1),
-                () -> connection.setAutoCommit(false),
-                connection::setSavepoint,
                 () -> connection.prepareCall("x"),
                 () -> connection.setSchema("other"),
                 () -> connection.createStatement(ResultSet.TYPE_SCROLL_INSENSITIVE, ResultSet.CONCUR_READ_ONLY),
@@ -327,6 +325,7 @@ class JdbcObjectsIT {
             fails("0A000", call);
         }
         fails("25000", connection::commit);
+        fails("25000", connection::setSavepoint);
         fails("07001", () -> statement.execute("SELECT ?"));
         fails("07003", () -> statement.addBatch("SELECT 1"));
     }

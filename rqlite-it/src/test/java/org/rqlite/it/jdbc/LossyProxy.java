@@ -1,6 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.it.jdbc;
 
+import java.io.UncheckedIOException;
+import org.jspecify.annotations.Nullable;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.regex.Pattern;
+import java.util.Queue;
+import java.util.List;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -9,26 +16,67 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.rqlite.it.TestNode;
 
-/// Stands before a node's HTTP API, and hangs up in place of some answers to requests that have `UPDATE` in them.
+/// Stands before a node's HTTP API, and hangs up in place of some answers to requests that have a word in them.
 final class LossyProxy implements AutoCloseable {
+    private static final Pattern TRANSACTION = Pattern.compile("[A-Z]+ /db/tx[^ &]*");
+
     private final ServerSocket server = new ServerSocket(0, 50, InetAddress.ofLiteral("127.0.0.1"));
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
     private final AtomicInteger updates = new AtomicInteger();
     private final AtomicInteger dropped = new AtomicInteger();
     private final TestNode node;
     private final int every;
+    private final AtomicReference<@Nullable Loss> next = new AtomicReference<>();
+    private final Queue<String> requests = new ConcurrentLinkedQueue<>();
     private volatile boolean hidesKeys;
 
-    /// @param every which of these answers are dropped, such as each fifth
+    private record Loss(String word, boolean arrives, Runnable meanwhile) {}
+
+    /// @param every which answers to requests with `UPDATE` are dropped, such as each fifth
     LossyProxy(TestNode node, int every) throws IOException {
         this.node = node;
         this.every = every;
         Thread.ofVirtual().start(this::accept);
+    }
+
+    /// One that drops only what it is told to.
+    LossyProxy(TestNode node) throws IOException {
+        this(node, Integer.MAX_VALUE);
+    }
+
+    /// Drops the answer to the next request that has the word, and acts before the client notices.
+    void dropAnswer(String word, Runnable meanwhile) {
+        next.set(new Loss(word, true, meanwhile));
+    }
+
+    /// Drops the next request that has the word, and acts before the client notices.
+    void dropRequest(String word, Runnable meanwhile) {
+        next.set(new Loss(word, false, meanwhile));
+    }
+
+    /// The method and the target of each request to `/db/tx` so far, with `ID` for the transaction.
+    List<String> transactionRequests() {
+        return List.copyOf(requests);
+    }
+
+    private boolean passes(String request, AtomicReference<@Nullable Runnable> drop) {
+        var line = TRANSACTION.matcher(request);
+        if (line.lookingAt()) requests.add(line.group().replaceFirst("tx/\\w+", "tx/ID"));
+        if (request.contains("UPDATE")) drop.set(updates.incrementAndGet() % every == 0 ? () -> {} : null);
+        var loss = next.get();
+        if (loss == null || !request.contains(loss.word()) || !next.compareAndSet(loss, null)) return true;
+        if (loss.arrives()) drop.set(loss.meanwhile());
+        else lose(loss.meanwhile());
+        return loss.arrives();
+    }
+
+    private void lose(Runnable meanwhile) {
+        dropped.incrementAndGet();
+        meanwhile.run();
     }
 
     String address() {
@@ -59,15 +107,17 @@ final class LossyProxy implements AutoCloseable {
     private void serve(Socket client) {
         try (client;
                 var upstream = new Socket(server.getInetAddress(), node.httpPort())) {
-            var drop = new AtomicBoolean();
+            var drop = new AtomicReference<@Nullable Runnable>();
             Thread.ofVirtual()
                     .start(() -> pump(client, upstream, request -> {
-                        if (request.contains("UPDATE")) drop.set(updates.incrementAndGet() % every == 0);
+                        if (!passes(request, drop)) return Optional.empty();
                         return Optional.of(hidesKeys ? request.replace("Idempotency-Key", "Hidden-Key") : request);
                     }));
             pump(upstream, client, answer -> {
-                if (drop.get()) dropped.incrementAndGet();
-                return drop.get() ? Optional.empty() : Optional.of(answer);
+                var meanwhile = drop.get();
+                if (meanwhile == null) return Optional.of(answer);
+                lose(meanwhile);
+                return Optional.empty();
             });
         } catch (IOException _) {
             // the node is down, and the client sees its connection closed
@@ -96,6 +146,15 @@ final class LossyProxy implements AutoCloseable {
     @Override
     public void close() throws IOException {
         server.close();
-        for (var socket : sockets) socket.close();
+        hangUp();
+    }
+
+    /// Closes the connections that are open now.
+    void hangUp() {
+        try {
+            for (var socket : sockets) socket.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

@@ -123,8 +123,8 @@ class SameAsSqliteJdbcIT {
                     ".*",
                     "(?!error).*"),
             new Difference(
-                    "there are no transactions and no CallableStatement",
-                    "database supports(\\w*Transactions|Savepoints|NamedParameters)",
+                    "there is no CallableStatement",
+                    "database supportsNamedParameters",
                     "true",
                     "false"),
             new Difference(

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.it.jdbc;
 
+import java.sql.Savepoint;
+import java.util.Random;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
@@ -58,6 +60,15 @@ final class Transcript {
             "TIMESTAMP",
             "");
 
+    private static final List<String> CHANGES = List.of(
+            "INSERT INTO x(a) VALUES (?)",
+            "INSERT OR FAIL INTO x(a) VALUES (? + 20), (?)",
+            "REPLACE INTO x(a) VALUES (?)",
+            "UPDATE x SET a = a + 1 WHERE a > ?",
+            "DELETE FROM x WHERE a = ?",
+            "CREATE TABLE x? (a)",
+            "DROP TABLE x?");
+
     private final Connection connection;
     private final Map<String, String> lines = new LinkedHashMap<>();
 
@@ -83,10 +94,38 @@ final class Transcript {
             transcript.statements();
             transcript.keys();
             transcript.errors();
+            transcript.transactions();
             var text = new StringBuilder();
             transcript.lines.forEach((name, outcome) -> text.append(name + "\t" + outcome + "\n"));
             Files.writeString(Path.of(arguments[1]), text);
         }
+    }
+
+    private void transactions() throws SQLException {
+        execute("CREATE TABLE x (id INTEGER PRIMARY KEY, a UNIQUE)");
+        connection.setAutoCommit(false);
+        var random = new Random(1);
+        var savepoints = new ArrayList<Savepoint>();
+        for (int step = 0; step < 150; step++) {
+            int choice = random.nextInt(12);
+            int value = random.nextInt(12);
+            String sql = CHANGES.get(random.nextInt(CHANGES.size())).replace("?", String.valueOf(value));
+            if (choice == 0) connection.commit();
+            if (choice == 1) connection.rollback();
+            if (choice <= 1) savepoints.clear();
+            if (choice == 2) savepoints.add(connection.setSavepoint());
+            if (choice == 3) savepoints.add(connection.setSavepoint("named" + step));
+            if ((choice == 4 || choice == 5) && !savepoints.isEmpty()) {
+                int index = value % savepoints.size();
+                if (choice == 4) connection.rollback(savepoints.get(index));
+                else connection.releaseSavepoint(savepoints.get(index));
+                savepoints.subList(choice == 4 ? index + 1 : index, savepoints.size()).clear();
+            }
+            if (choice > 5) use("transaction " + step + " " + sql, s -> s.execute(sql));
+            note("transaction " + step, () -> select("SELECT *, (SELECT count(*) FROM sqlite_schema) FROM x"));
+        }
+        connection.setAutoCommit(true);
+        note("after the transactions", () -> select("SELECT * FROM x"));
     }
 
     private void note(String name, Step step) {

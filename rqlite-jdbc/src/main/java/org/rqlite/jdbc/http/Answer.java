@@ -16,7 +16,7 @@ import org.rqlite.jdbc.json.JsonReader;
 import org.rqlite.jdbc.json.MalformedJsonException;
 import org.rqlite.jdbc.transport.Column;
 
-/// Reads what `/db/statements` answers, in the order in which it comes: results with their rows, then the rest.
+/// Reads what `/db/statements` or `/db/tx` answers, as it comes: results with their rows, then the rest.
 final class Answer {
     private static final int REFUSAL_BYTES_MAX = 1 << 20;
     private static final int SHOWN_LENGTH_MAX = 200;
@@ -28,6 +28,7 @@ final class Answer {
     private boolean hasResults;
     private long index = -1;
     private String leader = "";
+    private String transaction = "";
     private boolean repeated;
     private boolean partial;
     private @Nullable String error;
@@ -42,6 +43,7 @@ final class Answer {
         private OptionalLong rowid = OptionalLong.empty();
         private @Nullable String failure;
         private int failureCode;
+        private String digest = "";
 
         private void readUpToRows() throws IOException {
             while (!inRows && json.hasMember()) {
@@ -51,6 +53,7 @@ final class Answer {
                     case "rowid" -> rowid = OptionalLong.of(json.integer());
                     case "error" -> failure = json.string();
                     case "sqlite_code" -> failureCode = (int) json.integer();
+                    case "digest" -> digest = json.string();
                     case "rows" -> {
                         json.beginArray();
                         inRows = true;
@@ -84,6 +87,11 @@ final class Answer {
 
         Optional<String> failure() {
             return Optional.ofNullable(failure);
+        }
+
+        /// Empty unless the result is part of a transaction.
+        String digest() {
+            return digest;
         }
 
         /// SQLite's extended code of the failure.
@@ -139,7 +147,8 @@ final class Answer {
         if (status == 401)
             return "the user or the password is wrong or missing, or the user lacks the permission query";
         if ((status == 404 || status == 405) && !response.version().isEmpty()) {
-            return "this node (" + printable(response.version()) + ") has no /db/statements; the driver needs a"
+            return "this node (" + printable(response.version())
+                    + ") has no /db/statements or no /db/tx; the driver needs a"
                     + " current rqlite for the JVM, and works neither with an older one nor with rqlite in Go";
         }
         var text = printable(new String(body, StandardCharsets.UTF_8));
@@ -168,6 +177,7 @@ final class Answer {
                 }
                 case "index" -> index = json.integer();
                 case "leader" -> leader = json.string();
+                case "tx" -> transaction = json.string();
                 case "repeated" -> repeated = json.bool();
                 case "partial" -> partial = json.bool();
                 case "error" -> error = json.string();
@@ -264,6 +274,11 @@ final class Answer {
     /// The URL of the leader; empty if it is unknown or has answered itself.
     String leader() {
         return leader;
+    }
+
+    /// The id of the transaction; empty unless it is open.
+    String transaction() {
+        return transaction;
     }
 
     String code() {

@@ -3,6 +3,7 @@ package org.rqlite.jdbc.http;
 
 import java.io.IOException;
 import java.net.UnknownHostException;
+import java.nio.BufferOverflowException;
 import java.sql.SQLDataException;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
@@ -12,6 +13,7 @@ import java.sql.SQLNonTransientConnectionException;
 import java.sql.SQLNonTransientException;
 import java.sql.SQLSyntaxErrorException;
 import java.sql.SQLTimeoutException;
+import java.sql.SQLTransactionRollbackException;
 import java.sql.SQLTransientConnectionException;
 import java.sql.SQLTransientException;
 import java.util.List;
@@ -23,6 +25,7 @@ import java.util.stream.Collectors;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import org.rqlite.jdbc.settings.Address;
+import org.rqlite.jdbc.transport.LostException;
 
 /// Gives each failure its subclass of `SQLException` and its SQLState.
 final class Errors {
@@ -131,6 +134,12 @@ final class Errors {
         return switch (refusal.code()) {
             case "stopped" -> interrupted(text, stop);
             case "failed" -> ofStatement(text, refusal.sqliteCode(), stop);
+            case "conflict" -> new SQLTransactionRollbackException(text, "40001", 0);
+            case "lost" -> new LostException(node + ": " + text, refusal);
+            case "busy" ->
+                stop.filter(Limits.Stop::isGentle)
+                        .map(ours -> stopped(ours, ours.text() + ": " + text))
+                        .orElseGet(() -> new SQLTransientException(text, "55006"));
             case "refused" -> new SQLFeatureNotSupportedException(text, "0A000");
             case "too_large" -> new SQLNonTransientException(text, "54000");
             default ->
@@ -144,10 +153,14 @@ final class Errors {
         };
     }
 
+    static SQLException overflow(BufferOverflowException cause) {
+        return new SQLNonTransientException("the call is larger than 1 GB; send less at a time", "54000", cause);
+    }
+
     /// A write whose outcome nobody knows. The error is not transient, so that no framework repeats the write.
     static SQLException unknown(@Nullable String reason, @Nullable IOException cause) {
         return new SQLNonTransientConnectionException(
-                "the statement may or may not have been carried out; check the data before you run it again: " + reason,
+                "the write may or may not have been carried out; check the data before you run it again: " + reason,
                 "08007",
                 cause);
     }

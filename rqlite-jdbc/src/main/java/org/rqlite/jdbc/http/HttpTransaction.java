@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.jdbc.http;
 
-import java.util.Optional;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -159,7 +159,9 @@ final class HttpTransaction implements NodeTransaction {
         Link link = null;
         try {
             link = client.take(node(), ends);
-            var answer = client.answer(link, link.send(target, client.headers(client.keys().next()), NO_BODY, silentNanos -> ends.check()));
+            var answer = client.answer(
+                    link,
+                    link.send(target, client.headers(client.keys().next()), NO_BODY, silentNanos -> ends.check()));
             if (answer.next().isPresent()) answer.finish();
         } catch (IOException e) {
             // the node ends a silent transaction by itself

@@ -16,19 +16,20 @@ import org.rqlite.jdbc.settings.Setting;
 import org.rqlite.jdbc.settings.Settings;
 import org.rqlite.jdbc.transport.Call;
 import org.rqlite.jdbc.transport.Exchange;
+import org.rqlite.jdbc.transport.NodeTransaction;
 import org.rqlite.jdbc.transport.Transport;
 
 /// The way of one JDBC connection to a cluster.
 public final class HttpTransport implements Transport {
     private final Client client;
-    private final String target;
+    private final String parameters;
     private final Duration queryTimeout;
     private final Duration defaultNetworkTimeout;
     private volatile Duration networkTimeout;
 
     private HttpTransport(Settings settings, Client client) {
         this.client = client;
-        this.target = "POST " + Client.PATH + "?level=" + settings.text(Setting.LEVEL)
+        this.parameters = "level=" + settings.text(Setting.LEVEL)
                 + parameter("freshness", settings.duration(Setting.FRESHNESS))
                 + (settings.isOn(Setting.FRESHNESS_STRICT) ? "&freshness_strict" : "")
                 + parameter("linearizable_timeout", settings.duration(Setting.LINEARIZABLE_TIMEOUT));
@@ -98,9 +99,21 @@ public final class HttpTransport implements Transport {
 
     @Override
     public Exchange exchange(Call call) {
-        var timeout = call.timeout().isZero() ? queryTimeout : call.timeout();
-        return new StatementsExchange(
-                client, call, new Limits(client.links()::isClosed, timeout, networkTimeout), target);
+        return new StatementsExchange(client, call, limits(call.timeout()), "POST " + Client.PATH + "?" + parameters);
+    }
+
+    @Override
+    public NodeTransaction transaction(NodeTransaction.Mode mode, long lastInsertId) {
+        return new HttpTransaction(client, this::limits, new HttpTransaction.Beginning(mode, lastInsertId, parameters));
+    }
+
+    private Limits limits(Duration timeout) {
+        return new Limits(client.links()::isClosed, timeout.isZero() ? queryTimeout : timeout, networkTimeout);
+    }
+
+    @Override
+    public Duration failoverTimeout() {
+        return Duration.ofNanos(client.failoverNanos());
     }
 
     @Override

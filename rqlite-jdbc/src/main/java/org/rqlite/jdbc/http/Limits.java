@@ -51,6 +51,11 @@ final class Limits {
         return timeout.isZero() ? Long.MAX_VALUE : TimeUnit.NANOSECONDS.convert(timeout);
     }
 
+    /// The same for a call that is no statement.
+    Limits withoutQueryTimeout() {
+        return new Limits(closed, Duration.ZERO, Duration.ofNanos(networkNanos));
+    }
+
     /// Lets the timeouts count from now.
     void restart() {
         start = System.nanoTime();

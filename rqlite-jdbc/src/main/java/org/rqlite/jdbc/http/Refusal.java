@@ -45,10 +45,16 @@ final class Refusal extends IOException {
         return status == 404 || status == 405 || status == 408 || status > 501 || (status < 400 && status != 200);
     }
 
+    /// Whether its transaction is over and has written nothing, whatever an earlier try has done (J8).
+    boolean endsTransaction() {
+        return code.equals("conflict") || code.equals("lost") || code.equals("failed");
+    }
+
     /// Whether this try has certainly written nothing. A proxy may say 503 after it has passed the request on.
     boolean didNothing() {
         return switch (code) {
-            case "unavailable", "key_expired", "key_reused", "stopped", "failed", "refused", "too_large" -> true;
+            case "unavailable", "key_expired", "key_reused", "stopped", "failed", "refused", "too_large", "busy" ->
+                true;
             case "" -> (status >= 300 && status < 500) || (status == 503 && fromNode);
             default -> false;
         };

@@ -18,11 +18,12 @@ import org.rqlite.jdbc.transport.Call;
 import org.rqlite.jdbc.transport.Exchange;
 import org.rqlite.jdbc.transport.Result;
 import org.rqlite.jdbc.transport.Rows;
+import org.rqlite.jdbc.transport.Sql;
 
 /// One call to `/db/statements`.
 final class StatementsExchange implements Exchange {
     // Such a result is read at once, which keeps its connection if the application reads only the first rows.
-    private static final long SMALL_BYTES_MAX = 1 << 20;
+    static final long SMALL_BYTES_MAX = 1 << 20;
 
     private final Client client;
     private final Call call;
@@ -49,7 +50,7 @@ final class StatementsExchange implements Exchange {
         try {
             body = body(call);
         } catch (BufferOverflowException e) {
-            throw new SQLNonTransientException("the call is larger than 1 GB; send less at a time", "54000", e);
+            throw Errors.overflow(e);
         }
         var tries = new Tries(client, limits, onlyReads);
         return tries.run(link -> {
@@ -127,12 +128,7 @@ final class StatementsExchange implements Exchange {
         if (failure.isEmpty())
             return new Result.Done(item.columns(), inMemory, item.rowsAffected().orElse(0), item.rowid());
         if (rows.isEmpty() || !onlyReads || call.statements().size() > 1) return new Result.Failed(failure.get());
-        Rows thenFailing = () -> {
-            var row = inMemory.next();
-            if (row == null) throw failure.get();
-            return row;
-        };
-        return new Result.Done(item.columns(), thenFailing, 0, OptionalLong.empty());
+        return new Result.Done(item.columns(), Rows.thenFailing(inMemory, failure.get()), 0, OptionalLong.empty());
     }
 
     /// A statement of which the cluster remembers only that it has run, and of the last one also the count.
@@ -152,11 +148,7 @@ final class StatementsExchange implements Exchange {
         var json = new JsonWriter().raw("{\"statements\":[");
         var comma = "";
         for (var sql : call.statements()) {
-            json.raw(comma).raw("{\"sql\":").string(sql.text());
-            for (var i = 0; i < sql.arguments().size(); i++) {
-                write(json.raw(i == 0 ? ",\"args\":[" : ","), sql.arguments().get(i));
-            }
-            json.raw(sql.arguments().isEmpty() ? "}" : "]}");
+            open(json.raw(comma), sql).raw("}");
             comma = ",";
         }
         json.raw("]");
@@ -168,6 +160,15 @@ final class StatementsExchange implements Exchange {
             case DESCRIBE -> ",\"mode\":\"describe\"}";
         };
         return json.raw(end).toBytes();
+    }
+
+    /// Writes a statement up to its closing brace.
+    static JsonWriter open(JsonWriter json, Sql sql) {
+        json.raw("{\"sql\":").string(sql.text());
+        for (var i = 0; i < sql.arguments().size(); i++) {
+            write(json.raw(i == 0 ? ",\"args\":[" : ","), sql.arguments().get(i));
+        }
+        return json.raw(sql.arguments().isEmpty() ? "" : "]");
     }
 
     private static void write(JsonWriter json, @Nullable Object value) {

@@ -13,6 +13,7 @@ import org.rqlite.jdbc.json.MalformedJsonException;
 import org.rqlite.jdbc.transport.Column;
 import org.rqlite.jdbc.transport.Result;
 import org.rqlite.jdbc.transport.Rows;
+import org.rqlite.jdbc.transport.SeenRows;
 
 /// The rows of a query, read from a link of their own as they are asked for.
 ///
@@ -27,8 +28,7 @@ final class StreamedRows implements Rows {
     private Answer answer;
     private Answer.Item item;
     private @Nullable Object @Nullable [] ahead;
-    private long count; // of the rows handed out
-    private long digest; // of these
+    private SeenRows seen = SeenRows.NONE;
     private @Nullable SQLException failure;
     private volatile boolean closed;
 
@@ -79,10 +79,7 @@ final class StreamedRows implements Rows {
         if (failure != null) throw failure;
         var row = ahead;
         ahead = null;
-        if (row != null) {
-            count++;
-            digest = digest(digest, row);
-        }
+        if (row != null) seen = seen.and(row);
         return row;
     }
 
@@ -113,52 +110,26 @@ final class StreamedRows implements Rows {
     private boolean resume(Link other) throws IOException, SQLException {
         answer = sender.send(other);
         item = onlyItem(answer);
-        long skipped = 0;
-        long skippedDigest = 0;
-        for (; skipped < count; skipped++) {
+        var again = SeenRows.NONE;
+        while (again.count() < seen.count()) {
             var row = item.row();
             if (row == null) break;
-            skippedDigest = digest(skippedDigest, row);
+            again = again.and(row);
         }
-        if (skipped < count) {
+        if (again.count() < seen.count()) {
             answer.finish();
             if (item.failure().isPresent())
                 throw Errors.ofStatement(item.failure().get(), item.failureCode(), limits.stop());
         }
-        if (skipped < count || skippedDigest != digest || !item.columns().equals(columns)) {
+        if (!again.equals(seen) || !item.columns().equals(columns)) {
             throw new SQLTransientConnectionException(
-                    "the connection broke after " + count + " rows of the result, and the query now begins with other"
+                    "the connection broke after " + seen.count()
+                            + " rows of the result, and the query now begins with other"
                             + " rows; run it again. A node also closes a connection that is not read for 30 seconds",
                     "08006");
         }
         readAhead(other);
         return true;
-    }
-
-    /// 64 bits that guard against chance. Nobody gains by forging them.
-    static long digest(long before, @Nullable Object[] row) {
-        var digest = before;
-        for (var value : row) {
-            if (value instanceof Long integer) {
-                digest = mix(mix(digest, 1), integer);
-            } else if (value instanceof Double real) {
-                digest = mix(mix(digest, 2), Double.doubleToLongBits(real));
-            } else if (value instanceof String text) {
-                digest = mix(mix(digest, 3), text.length());
-                for (var i = 0; i < text.length(); i++) digest = mix(digest, text.charAt(i));
-            } else if (value instanceof byte[] blob) {
-                digest = mix(mix(digest, 4), blob.length);
-                for (var b : blob) digest = mix(digest, b);
-            } else {
-                digest = mix(digest, 5);
-            }
-        }
-        return digest;
-    }
-
-    private static long mix(long digest, long value) {
-        var mixed = (digest ^ value) * 0x9E3779B97F4A7C15L;
-        return mixed ^ (mixed >>> 29);
     }
 
     /// The node stops the query when its connection is closed.

@@ -144,7 +144,8 @@ final class TransactionExchange implements Exchange {
                 comma = ",";
             }
             json.raw("]");
-            if (transaction.lastInsertId() != 0) json.raw(",\"last_insert_id\":").integer(transaction.lastInsertId());
+            if (transaction.lastInsertId() != 0)
+                json.raw(",\"last_insert_id\":").integer(transaction.lastInsertId());
             return json.raw("}").toBytes();
         } catch (BufferOverflowException e) {
             throw Errors.overflow(e);

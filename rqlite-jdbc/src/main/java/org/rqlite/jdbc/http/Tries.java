@@ -19,6 +19,7 @@ final class Tries {
     private final Client client;
     private final Limits limits;
     private final boolean onlyReads;
+    private final boolean mayCommit;
     private final Map<Address, String> failures = new LinkedHashMap<>();
     private @Nullable IOException last;
     private boolean inDoubt;
@@ -33,9 +34,19 @@ final class Tries {
     }
 
     Tries(Client client, Limits limits, boolean onlyReads) {
+        this(client, limits, onlyReads, !onlyReads);
+    }
+
+    private Tries(Client client, Limits limits, boolean onlyReads, boolean mayCommit) {
+        this.mayCommit = mayCommit;
         this.client = client;
         this.limits = limits;
         this.onlyReads = onlyReads;
+    }
+
+    /// For the first call of a transaction, which is never in doubt because it commits nothing.
+    static Tries withoutEffect(Client client, Limits limits, boolean onlyReads) {
+        return new Tries(client, limits, onlyReads, false);
     }
 
     /// Whether an earlier try may have written, or may still do so. This never becomes false again.
@@ -56,7 +67,7 @@ final class Tries {
                 return answer;
             } catch (IOException e) {
                 var sent = link != null;
-                inDoubt |= sent && !onlyReads && !(e instanceof Refusal refusal && refusal.didNothing()); // (J2)
+                inDoubt |= sent && mayCommit && !(e instanceof Refusal refusal && refusal.didNothing()); // (J2)
                 if (link != null) client.links().release(link);
                 link = null;
                 failed(node, e, sent);

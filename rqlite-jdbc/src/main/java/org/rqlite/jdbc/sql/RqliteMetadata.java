@@ -75,9 +75,7 @@ final class RqliteMetadata implements Features, Traits, Unwrapped {
 
     @Override
     public String getDatabaseProductVersion() throws SQLException {
-        if (sqliteVersion == null)
-            sqliteVersion =
-                    connection.sqliteVersion();
+        if (sqliteVersion == null) sqliteVersion = connection.sqliteVersion();
         return sqliteVersion;
     }
 

@@ -115,7 +115,8 @@ abstract class RqliteStatement extends StatementSettings {
                 && results.get(0) instanceof Result.Failed failed
                 && failed.error().getErrorCode() == SQLITE_ERROR
                 && String.valueOf(failed.error().getMessage()).contains("no such column: " + Command.ROWID)) {
-            statements.replaceAll(bound -> new Bound(Command.withLastRowid(bound.command().script()), bound.arguments()));
+            statements.replaceAll(
+                    bound -> new Bound(Command.withLastRowid(bound.command().script()), bound.arguments()));
             return send(statements, Call.Mode.READ_WRITE, 0, false);
         }
         return results;

@@ -179,7 +179,8 @@ final class Script {
 
     /// A query with the columns of this one, which must be one that [#isSubquery].
     String withoutRows() {
-        var query = text.substring(last.get(0).start(), last.get(last.size() - 1).end());
+        var query =
+                text.substring(last.get(0).start(), last.get(last.size() - 1).end());
         return "SELECT * FROM (" + query + ") LIMIT 0";
     }
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.jdbc.transaction;
 
-import java.sql.SQLTransactionRollbackException;
 import java.sql.SQLException;
 import java.sql.SQLNonTransientException;
+import java.sql.SQLTransactionRollbackException;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;

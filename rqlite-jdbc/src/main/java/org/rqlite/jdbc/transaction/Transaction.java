@@ -21,7 +21,8 @@ import org.rqlite.jdbc.transport.Transport;
 
 /// A transaction as the application sees it. One thread at a time, except for [Exchange#cancel].
 ///
-/// If its node loses it, it runs its statements in a new [NodeTransaction] and goes on, provided that they have the same
+/// If its node loses it, it runs its statements in a new [NodeTransaction] and goes on, provided that they have the
+/// same
 /// results (J6).
 public final class Transaction {
     static final int LOSSES_MAX = 20; // within one call of the application
@@ -106,7 +107,10 @@ public final class Transaction {
     void cursorEnded(Cursor ended) {
         cursor = null;
         var at = node;
-        if (at != null && at.state() != State.BROKEN && ended.isComplete() && !at.digests().get(0).isEmpty()) {
+        if (at != null
+                && at.state() != State.BROKEN
+                && ended.isComplete()
+                && !at.digests().get(0).isEmpty()) {
             note(List.of(ended.step()), at.digests());
         } else {
             drop();
@@ -127,7 +131,8 @@ public final class Transaction {
                 drop();
                 if (losses++ == 0) firstLossAt = System.nanoTime();
                 if (losses > LOSSES_MAX
-                        || System.nanoTime() - firstLossAt >= transport.failoverTimeout().toNanos()) {
+                        || System.nanoTime() - firstLossAt
+                                >= transport.failoverTimeout().toNanos()) {
                     throw fail(rolledBack(
                             "the transaction was lost and could not be resumed; run it again: " + loss.getMessage(),
                             loss));
@@ -209,7 +214,8 @@ public final class Transaction {
     public OptionalLong commit() throws SQLException {
         try {
             // one that has had its turn may have read another's commit that is still under way
-            if (writes || mode == Mode.IMMEDIATE) return resuming(new Caller(Duration.ZERO), null, NodeTransaction::commit);
+            if (writes || mode == Mode.IMMEDIATE)
+                return resuming(new Caller(Duration.ZERO), null, NodeTransaction::commit);
             // all its results hold for one state of the database, whatever has become of the node since
             if (node != null) node.release(true);
             node = null;

@@ -2,7 +2,6 @@
 package org.rqlite.jdbc.transport;
 
 import java.sql.SQLException;
-import java.sql.SQLTransactionRollbackException;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
