@@ -42,6 +42,7 @@
     <module>rqlite-backup</module>
     <module>rqlite-server</module>
     <module>rqlite-jdbc</module>
+    <module>rqlite-flyway</module>
     <module>packaging</module>
     <module>rqlite-it</module>
     <module>rqlite-bench</module>
@@ -57,6 +58,7 @@
 
     <aws.version>2.59.7</aws.version>
     <failsafe.version>3.3.2</failsafe.version>
+    <flyway.version>12.11.0</flyway.version>
     <guava.version>33.6.0-jre</guava.version>
     <dnsjava.version>3.7.1</dnsjava.version>
     <helidon.version>4.5.0</helidon.version>
@@ -161,6 +163,11 @@
       <dependency>
         <groupId>org.rqlite</groupId>
         <artifactId>rqlite-jdbc</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.rqlite</groupId>
+        <artifactId>rqlite-flyway</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -59,6 +59,11 @@
       </dependency>
       <dependency>
         <groupId>org.rqlite</groupId>
+        <artifactId>rqlite-flyway</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.rqlite</groupId>
         <artifactId>rqlite-thirdparty-jetcd</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -33,13 +33,13 @@ public final class DriverLoad {
     private final long roundNanos;
 
     /// One thread for each call, which it repeats.
-    private record Contender(String name, List<Callable<?>> calls) {
+    record Contender(String name, List<Callable<?>> calls) {
         Contender(String name, Callable<?> call) {
             this(name, List.of(call));
         }
     }
 
-    private DriverLoad(int[] arguments) {
+    DriverLoad(int[] arguments) {
         port = arguments[0];
         warmRounds = arguments[1];
         rounds = arguments[2];
@@ -133,7 +133,7 @@ public final class DriverLoad {
     }
 
     /// The cost of each is the median of its rounds, each against the same round of the first contender.
-    private void compare(String what, List<Contender> contenders) throws Exception {
+    void compare(String what, List<Contender> contenders) throws Exception {
         var rates = new double[contenders.size()][rounds];
         for (var round = -warmRounds; round < rounds; round++) {
             for (var turn = 0; turn < contenders.size(); turn++) {
@@ -152,7 +152,7 @@ public final class DriverLoad {
             var micros = 1e6 * contenders.get(i).calls().size() / rate;
             System.out.printf(
                     Locale.ROOT,
-                    "%-26s %-15s %7.0f calls/s %7.0f us  cost %.2f (%.2f to %.2f)%n",
+                    "%-26s %-17s %7.0f calls/s %7.0f us  cost %.2f (%.2f to %.2f)%n",
                     what,
                     contenders.get(i).name(),
                     rate,

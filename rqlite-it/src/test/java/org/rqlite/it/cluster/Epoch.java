@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.it.cluster;
 
-import org.rqlite.it.history.SerializabilityCheck;
-import org.rqlite.it.history.ListAction;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -14,11 +12,13 @@ import org.rqlite.it.history.BankCheck;
 import org.rqlite.it.history.CollectionAction;
 import org.rqlite.it.history.CollectionCheck;
 import org.rqlite.it.history.Fate;
+import org.rqlite.it.history.ListAction;
 import org.rqlite.it.history.MonotonicCheck;
 import org.rqlite.it.history.Operation;
 import org.rqlite.it.history.Recorder;
 import org.rqlite.it.history.RegisterAction;
 import org.rqlite.it.history.RegisterCheck;
+import org.rqlite.it.history.SerializabilityCheck;
 import org.rqlite.it.history.Verdict;
 
 /// A stretch of a run with rows of its own, so that each history stays short: registers, lists, a bank.

@@ -2,6 +2,7 @@
 package org.rqlite.it.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -69,7 +70,15 @@ final class FaultRun {
             var index = cluster.checkSameEverywhere();
             System.out.printf(
                     "%s: seed=%d faults=%d %s operations=%d unknown=%d transactions=%s lost=0 stale=0 divergent=0 index=%d seconds=%d%n",
-                    name, seed, faults, struck, workload.done(), workload.unknown(), workload.transactions(), index, seconds(started));
+                    name,
+                    seed,
+                    faults,
+                    struck,
+                    workload.done(),
+                    workload.unknown(),
+                    workload.transactions(),
+                    index,
+                    seconds(started));
         }
     }
 

@@ -40,7 +40,8 @@ final class TransactionClient implements AutoCloseable {
     }
 
     /// @param outcomes counts the kinds of transaction that have committed, and the SQLStates of the others
-    TransactionClient(int number, TestCluster cluster, RandomGenerator random, AtomicLong unique, Map<String, Long> outcomes) {
+    TransactionClient(
+            int number, TestCluster cluster, RandomGenerator random, AtomicLong unique, Map<String, Long> outcomes) {
         this.number = number;
         this.random = random;
         this.unique = unique;
@@ -65,7 +66,11 @@ final class TransactionClient implements AutoCloseable {
 
     /// Writes balances that it has computed itself, so that a lost update changes the sum.
     private void transfer(Epoch epoch) {
-        var transfer = new BankAction.Transfer(unique.incrementAndGet(), random.nextInt(Epoch.ACCOUNTS), random.nextInt(Epoch.ACCOUNTS), 1 + random.nextInt(100));
+        var transfer = new BankAction.Transfer(
+                unique.incrementAndGet(),
+                random.nextInt(Epoch.ACCOUNTS),
+                random.nextInt(Epoch.ACCOUNTS),
+                1 + random.nextInt(100));
         var called = System.nanoTime();
         var fate = transaction("transfers", false, () -> {
             add(epoch, transfer.from(), -transfer.amount());
@@ -76,11 +81,13 @@ final class TransactionClient implements AutoCloseable {
     }
 
     private void add(Epoch epoch, int account, long amount) throws SQLException {
-        update("UPDATE account SET balance = " + (balance(epoch, account) + amount) + ROW.formatted(epoch.number(), account));
+        update("UPDATE account SET balance = " + (balance(epoch, account) + amount)
+                + ROW.formatted(epoch.number(), account));
     }
 
     private long balance(Epoch epoch, int account) throws SQLException {
-        return numbers("SELECT balance FROM account" + ROW.formatted(epoch.number(), account)).getFirst();
+        return numbers("SELECT balance FROM account" + ROW.formatted(epoch.number(), account))
+                .getFirst();
     }
 
     private void audit(Epoch epoch) {
@@ -89,7 +96,8 @@ final class TransactionClient implements AutoCloseable {
         var called = System.nanoTime();
         var fate = transaction("audits", true, () -> {
             for (var account = 0; account < Epoch.ACCOUNTS; account++) balances.add(balance(epoch, account));
-            ledger.addAll(numbers("SELECT coalesce(group_concat(id, ' '), '') FROM ledger WHERE epoch = " + epoch.number()));
+            ledger.addAll(
+                    numbers("SELECT coalesce(group_concat(id, ' '), '') FROM ledger WHERE epoch = " + epoch.number()));
         });
         if (fate == Fate.OK) epoch.bankHistory().ended(number, new BankAction.Audit(balances, ledger), called, fate);
     }
@@ -134,7 +142,8 @@ final class TransactionClient implements AutoCloseable {
     }
 
     private void append(Epoch epoch, ListAction.Append append) throws SQLException {
-        update("UPDATE list SET items = items || ' " + append.value() + "'" + ROW.formatted(epoch.number(), append.list()));
+        update("UPDATE list SET items = items || ' " + append.value() + "'"
+                + ROW.formatted(epoch.number(), append.list()));
     }
 
     private Fate transaction(String kind, boolean readOnly, Work work) {

@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.it.cluster;
 
-import java.util.function.Consumer;
-import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.Map;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.rqlite.it.history.Fate;
 import org.rqlite.testkit.Eventually;
 

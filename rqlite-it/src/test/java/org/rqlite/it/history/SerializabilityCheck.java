@@ -44,7 +44,10 @@ public final class SerializabilityCheck {
                 return new Verdict.Violated("rolled back, yet it is there: " + transaction);
             if (isSeen || transaction.fate() == Fate.OK) happened.add(transaction);
         }
-        return new SerializabilityCheck(happened).violation().<Verdict>map(Verdict.Violated::new).orElseGet(Verdict.Explained::new);
+        return new SerializabilityCheck(happened)
+                .violation()
+                .<Verdict>map(Verdict.Violated::new)
+                .orElseGet(Verdict.Explained::new);
     }
 
     private Optional<String> violation() {
@@ -52,7 +55,8 @@ public final class SerializabilityCheck {
             for (var action : transactions.get(n).action()) {
                 switch (action) {
                     case Append append -> writers.put(append, n);
-                    case Read(var list, var values) -> orders.merge(list, values, (a, b) -> a.size() < b.size() ? b : a);
+                    case Read(var list, var values) ->
+                        orders.merge(list, values, (a, b) -> a.size() < b.size() ? b : a);
                 }
             }
         }
@@ -68,7 +72,8 @@ public final class SerializabilityCheck {
                 .filter(cycle -> !cycle.isEmpty())
                 .map(cycle -> cycle.stream()
                         .map(Operation::toString)
-                        .collect(Collectors.joining("\n  before ", "each before the next, the last before the first:\n  ", "")));
+                        .collect(Collectors.joining(
+                                "\n  before ", "each before the next, the last before the first:\n  ", "")));
     }
 
     private Optional<String> orderWrites(int list, List<Long> order) {
@@ -110,7 +115,8 @@ public final class SerializabilityCheck {
     }
 
     private int writer(int list, int place) {
-        return writers.getOrDefault(new Append(list, orders.getOrDefault(list, List.of()).get(place)), -1);
+        return writers.getOrDefault(
+                new Append(list, orders.getOrDefault(list, List.of()).get(place)), -1);
     }
 
     /// Who has appended to a list of this length; after the longest read, all whose values nobody has read.
@@ -119,7 +125,8 @@ public final class SerializabilityCheck {
         if (length < order.size()) return List.of(writer(list, length));
         var read = new HashSet<>(order);
         return writers.entrySet().stream()
-                .filter(each -> each.getKey().list() == list && !read.contains(each.getKey().value()))
+                .filter(each -> each.getKey().list() == list
+                        && !read.contains(each.getKey().value()))
                 .map(Map.Entry::getValue)
                 .toList();
     }

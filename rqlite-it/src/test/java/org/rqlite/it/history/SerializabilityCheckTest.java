@@ -39,7 +39,9 @@ class SerializabilityCheckTest {
     void findsThePlantedAnomaly(String anomaly, String history, String told) {
         assertThat(SerializabilityCheck.check(parse(history)))
                 .as(anomaly)
-                .isInstanceOfSatisfying(Verdict.Violated.class, verdict -> assertThat(verdict.what()).contains(told));
+                .isInstanceOfSatisfying(
+                        Verdict.Violated.class,
+                        verdict -> assertThat(verdict.what()).contains(told));
     }
 
     @ParameterizedTest
@@ -71,7 +73,8 @@ class SerializabilityCheckTest {
                     actions.add(new ListAction.Append(list, value));
                 }
             }
-            var operation = new Operation<List<ListAction>>(0, actions, moment - random.nextInt(9), moment + random.nextInt(9), Fate.OK);
+            var operation = new Operation<List<ListAction>>(
+                    0, actions, moment - random.nextInt(9), moment + random.nextInt(9), Fate.OK);
             history.add(random.nextInt(history.size() + 1), operation);
         }
 
@@ -83,7 +86,10 @@ class SerializabilityCheckTest {
         var called = 0;
         for (var text : history.split("; ", -1)) {
             if (text.startsWith("then")) called += 2;
-            var fate = Arrays.stream(Fate.values()).filter(each -> text.contains(each.name())).findFirst().orElse(Fate.OK);
+            var fate = Arrays.stream(Fate.values())
+                    .filter(each -> text.contains(each.name()))
+                    .findFirst()
+                    .orElse(Fate.OK);
             var actions = Arrays.stream(text.split(" ", -1))
                     .filter(word -> word.matches("[xy][+=].*"))
                     .map(SerializabilityCheckTest::action)
@@ -95,7 +101,10 @@ class SerializabilityCheckTest {
 
     private static ListAction action(String word) {
         var list = word.charAt(0) - 'x';
-        var values = word.substring(2).chars().mapToObj(digit -> (long) digit - '0').toList();
-        return word.charAt(1) == '+' ? new ListAction.Append(list, values.getFirst()) : new ListAction.Read(list, values);
+        var values =
+                word.substring(2).chars().mapToObj(digit -> (long) digit - '0').toList();
+        return word.charAt(1) == '+'
+                ? new ListAction.Append(list, values.getFirst())
+                : new ListAction.Read(list, values);
     }
 }

@@ -63,7 +63,9 @@ class DriverTransactionIT {
         connection = manual(proxy.address(), "&followLeader=false");
         other = manual(node.api(), "");
         other.setAutoCommit(true);
-        run(other, "DROP TABLE IF EXISTS t; CREATE TABLE t (id INTEGER PRIMARY KEY, a UNIQUE); INSERT INTO t VALUES (1, 'old')");
+        run(
+                other,
+                "DROP TABLE IF EXISTS t; CREATE TABLE t (id INTEGER PRIMARY KEY, a UNIQUE); INSERT INTO t VALUES (1, 'old')");
     }
 
     @AfterEach
@@ -81,7 +83,8 @@ class DriverTransactionIT {
         assertThat(column(other, VALUES)).containsExactly("old");
         connection.commit();
         assertThat(column(other, VALUES)).containsExactly("old", "new");
-        assertThat(proxy.transactionRequests()).containsExactly(DEFERRED, "POST /db/tx/ID?call=2", "POST /db/tx/ID/commit");
+        assertThat(proxy.transactionRequests())
+                .containsExactly(DEFERRED, "POST /db/tx/ID?call=2", "POST /db/tx/ID/commit");
         assertThat(column(connection, "SELECT last_insert_rowid()")).containsExactly("2");
     }
 
@@ -107,7 +110,9 @@ class DriverTransactionIT {
         connection.close();
 
         assertThat(column(other, VALUES)).containsExactly("old", "switched");
-        Eventually.passes(() -> assertThat(proxy.transactionRequests()).filteredOn("DELETE /db/tx/ID"::equals).hasSize(2));
+        Eventually.passes(() -> assertThat(proxy.transactionRequests())
+                .filteredOn("DELETE /db/tx/ID"::equals)
+                .hasSize(2));
     }
 
     @Test
@@ -137,7 +142,8 @@ class DriverTransactionIT {
         run(connection, "CREATE TABLE fresh (b, id INTEGER PRIMARY KEY)", "CREATE TEMP TABLE scratch (c)");
         run(connection, "INSERT INTO scratch VALUES (1)");
 
-        assertThat(column(connection.getMetaData().getColumns(null, null, "fresh", null), 4)).containsExactly("b", "id");
+        assertThat(column(connection.getMetaData().getColumns(null, null, "fresh", null), 4))
+                .containsExactly("b", "id");
         assertThat(column(connection, "PRAGMA table_info(fresh)")).hasSize(2);
         try (var query = connection.prepareStatement("SELECT id FROM fresh WHERE b = ?; -- end");
                 var insert = connection.prepareStatement("INSERT INTO fresh(b) SELECT c FROM scratch", new int[] {2})) {
@@ -146,7 +152,8 @@ class DriverTransactionIT {
             assertThat(column(insert.getGeneratedKeys(), 1)).containsExactly("1");
         }
         connection.rollback();
-        assertThat(connection.getMetaData().getTables(null, null, "fresh", null).next()).isFalse();
+        assertThat(connection.getMetaData().getTables(null, null, "fresh", null).next())
+                .isFalse();
     }
 
     @Test
@@ -263,7 +270,8 @@ class DriverTransactionIT {
                 var unlucky = manual(lossy.address(), "&followLeader=false&failoverTimeout=2m")) {
             column(unlucky, VALUES);
 
-            assertThat(fails("40001", () -> run(unlucky, "UPDATE t SET a = 1")).getMessage()).contains("could not be resumed");
+            assertThat(fails("40001", () -> run(unlucky, "UPDATE t SET a = 1")).getMessage())
+                    .contains("could not be resumed");
             assertThat(lossy.dropped()).isEqualTo(21);
         }
         assertThat(column(other, VALUES)).containsExactly("old");
@@ -294,17 +302,22 @@ class DriverTransactionIT {
 
     @Test
     void aFailedCommitLeavesTheConnectionReady() throws SQLException {
-        run(connection, "CREATE TABLE late (f REFERENCES t DEFERRABLE INITIALLY DEFERRED)", "INSERT INTO late VALUES (9)");
+        run(
+                connection,
+                "CREATE TABLE late (f REFERENCES t DEFERRABLE INITIALLY DEFERRED)",
+                "INSERT INTO late VALUES (9)");
 
         fails("23503", connection::commit);
-        assertThat(column(connection, "SELECT name FROM sqlite_schema WHERE type = 'table'")).containsExactly("t");
+        assertThat(column(connection, "SELECT name FROM sqlite_schema WHERE type = 'table'"))
+                .containsExactly("t");
     }
 
     @Test
     void aStoppedReadLeavesTheTransactionOpenButAStoppedWriteEndsIt() throws Exception {
         try (var statement = connection.createStatement()) {
             column(connection, VALUES);
-            var reading = CompletableFuture.runAsync(() -> fails("57014", () -> statement.execute(DriverNodeIT.ENDLESS)));
+            var reading =
+                    CompletableFuture.runAsync(() -> fails("57014", () -> statement.execute(DriverNodeIT.ENDLESS)));
             Eventually.await(() -> DriverNodeIT.runsEndless(node));
             statement.cancel();
             reading.get();
@@ -440,6 +453,8 @@ class DriverTransactionIT {
     }
 
     private List<String> beginnings() {
-        return proxy.transactionRequests().stream().filter(line -> line.contains("mode=")).toList();
+        return proxy.transactionRequests().stream()
+                .filter(line -> line.contains("mode="))
+                .toList();
     }
 }

@@ -122,11 +122,7 @@ class SameAsSqliteJdbcIT {
                     "database (getURL|getUserName|getDriver.*|getJDBCMinorVersion|usesLocalFiles|getProcedureTerm)",
                     ".*",
                     "(?!error).*"),
-            new Difference(
-                    "there is no CallableStatement",
-                    "database supportsNamedParameters",
-                    "true",
-                    "false"),
+            new Difference("there is no CallableStatement", "database supportsNamedParameters", "true", "false"),
             new Difference(
                     "results outlive commits",
                     "database (supportsOpen\\w+|getResultSetHoldability)",

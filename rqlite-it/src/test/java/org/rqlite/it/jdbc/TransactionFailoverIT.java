@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.it.jdbc;
 
-import java.net.http.HttpRequest;
-import java.net.URI;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.rqlite.it.jdbc.Jdbc.column;
 import static org.rqlite.it.jdbc.Jdbc.fails;
@@ -10,6 +8,8 @@ import static org.rqlite.it.jdbc.Jdbc.manual;
 import static org.rqlite.it.jdbc.Jdbc.run;
 
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpRequest;
 import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -27,8 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rqlite.it.TestNode;
-import org.rqlite.it.cluster.TestCluster;
 import org.rqlite.it.cluster.ClusterSpec;
+import org.rqlite.it.cluster.TestCluster;
 import org.rqlite.testkit.Eventually;
 
 /// What becomes of the driver's transactions in a cluster of three whose nodes fail.
@@ -136,7 +136,9 @@ class TransactionFailoverIT {
             run(connection, INCREMENT);
             connection.commit();
 
-            assertThat(proxy.transactionRequests()).filteredOn(line -> line.contains("mode=")).hasSize(2);
+            assertThat(proxy.transactionRequests())
+                    .filteredOn(line -> line.contains("mode="))
+                    .hasSize(2);
         }
         assertThat(alone(VALUE)).containsExactly("2");
     }
@@ -164,7 +166,8 @@ class TransactionFailoverIT {
             var request = HttpRequest.newBuilder(URI.create("http://" + leader.api() + "/db/load"))
                     .header("Content-Type", "application/octet-stream")
                     .POST(HttpRequest.BodyPublishers.ofFile(file));
-            assertThat(leader.client().ask(request.build()).orElseThrow().statusCode()).isEqualTo(200);
+            assertThat(leader.client().ask(request.build()).orElseThrow().statusCode())
+                    .isEqualTo(200);
         } catch (IOException e) {
             throw new AssertionError(e);
         }
@@ -176,7 +179,9 @@ class TransactionFailoverIT {
         try (var connection = manual(from(follower.api()), PATIENT)) {
             connection.setReadOnly(true);
             assertThat(column(connection, VALUE)).containsExactly("0");
-            assertThat(cluster.nodes()).filteredOn(TransactionFailoverIT::holdsTransaction).containsExactly(follower);
+            assertThat(cluster.nodes())
+                    .filteredOn(TransactionFailoverIT::holdsTransaction)
+                    .containsExactly(follower);
 
             cluster.crash(follower);
 
@@ -190,7 +195,8 @@ class TransactionFailoverIT {
     }
 
     private static String from(String first) {
-        return Stream.concat(Stream.of(first), cluster.nodes().stream().map(TestNode::api)).collect(Collectors.joining(","));
+        return Stream.concat(Stream.of(first), cluster.nodes().stream().map(TestNode::api))
+                .collect(Collectors.joining(","));
     }
 
     private static List<String> alone(String sql) throws SQLException {

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.it.jdbc;
 
-import java.sql.Savepoint;
-import java.util.Random;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
@@ -19,6 +17,7 @@ import java.sql.JDBCType;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
+import java.sql.Savepoint;
 import java.sql.Statement;
 import java.sql.Timestamp;
 import java.time.Instant;
@@ -28,6 +27,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.TimeZone;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -119,7 +119,9 @@ final class Transcript {
                 int index = value % savepoints.size();
                 if (choice == 4) connection.rollback(savepoints.get(index));
                 else connection.releaseSavepoint(savepoints.get(index));
-                savepoints.subList(choice == 4 ? index + 1 : index, savepoints.size()).clear();
+                savepoints
+                        .subList(choice == 4 ? index + 1 : index, savepoints.size())
+                        .clear();
             }
             if (choice > 5) use("transaction " + step + " " + sql, s -> s.execute(sql));
             note("transaction " + step, () -> select("SELECT *, (SELECT count(*) FROM sqlite_schema) FROM x"));

@@ -34,7 +34,7 @@ final class Transcript {
     }
 
     private static long bytes(Step step) {
-        long size = STEP_BYTES + step.sql().text().length();
+        long size = (long) STEP_BYTES + step.sql().text().length();
         for (var argument : step.sql().arguments()) {
             size += ARGUMENT_BYTES;
             if (argument instanceof String text) size += text.length();

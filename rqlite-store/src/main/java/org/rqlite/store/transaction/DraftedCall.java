@@ -101,7 +101,7 @@ final class DraftedCall implements AutoCloseable {
         var transcript = transaction.transcript;
         while (results.size() < steps.size()) {
             var step = steps.get(results.size());
-            var result = run(draft, step, transcript.size());
+            var result = run(draft, step, transcript.size()).orElse(null);
             if (result == null) return stopped();
             var digest = new Digest(step.check().rowid(), null).of(result);
             var size = step.isExpected() ? 0 : digest.size();
@@ -143,7 +143,7 @@ final class DraftedCall implements AutoCloseable {
         for (var i = from; i < transcript.size(); i++) {
             var step = transcript.step(i);
             if (unchanged && !step.writes()) continue;
-            var result = run(draft, step, i);
+            var result = run(draft, step, i).orElse(null);
             if (result == null) return false;
             transcript.recheck(i, new Digest(step.check().rowid(), null).of(result));
         }
@@ -161,8 +161,8 @@ final class DraftedCall implements AutoCloseable {
     }
 
     /// @param index of the step in the transcript
-    /// @return null if the draft is gone
-    private @Nullable StatementResult run(TransactionDraft draft, Step step, int index) throws IOException {
+    /// @return empty if the draft is gone
+    private Optional<StatementResult> run(TransactionDraft draft, Step step, int index) throws IOException {
         var request = step.request(transaction.transcript.lastInsertIdBefore(index));
         var begun = System.nanoTime();
         var outcome = draft.run(
@@ -170,7 +170,7 @@ final class DraftedCall implements AutoCloseable {
         if (step.writes()) transaction.writeNanos += System.nanoTime() - begun;
         switch (outcome) {
             case Outcome.Ran(var result) -> {
-                return result;
+                return Optional.of(result);
             }
             case Outcome.Undone(var failure) -> {
                 if (index < transaction.transcript.size() || step.isExpected())
@@ -186,7 +186,7 @@ final class DraftedCall implements AutoCloseable {
                     case Draft.OutOfRoom _ -> new Failed(FULL, parts.room().exceeded(draft.roomBytes()));
                 };
         }
-        return null;
+        return Optional.empty();
     }
 
     /// Why the transaction cannot go on.

@@ -1,0 +1,2 @@
+CREATE TABLE account (id INTEGER PRIMARY KEY, balance INTEGER NOT NULL CHECK (balance >= 0));
+INSERT INTO account VALUES (1, 1000), (2, 1000), (3, 1000);
