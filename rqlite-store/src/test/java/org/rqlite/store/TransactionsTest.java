@@ -289,6 +289,18 @@ class TransactionsTest {
     }
 
     @Test
+    void s8ALargeCommitGoesInPieces() {
+        start(NEVER);
+        var session = Session.of(node);
+        var insert = "INSERT INTO b VALUES('" + "x".repeat(3 << 20) + "')";
+        session.run(insert, insert, insert, insert);
+
+        assertThat(session.commit()).containsExactly("changed 4 rowid 4");
+
+        assertThat(node.local("SELECT sum(length(x)) FROM b")).endsWith("row " + (12 << 20));
+    }
+
+    @Test
     void t6ADeferredConstraintFailsTheCommit() {
         start(config -> config.withForeignKeys(true));
         node.execute("CREATE TABLE c(a REFERENCES a DEFERRABLE INITIALLY DEFERRED)");

@@ -61,6 +61,28 @@ class RunawayIT {
 
     @Tag("full")
     @Test
+    void aTransactionThatFillsTheDiskEndsAndGivesTheRoomBack() {
+        var spec = ClusterSpec.of(3).onSmallDisks(DISK_MEGABYTES).with("-disk-reserve", "67108864");
+        try (var cluster = TestCluster.start(spec);
+                var inserts = prepare(cluster)) {
+            var client = cluster.followers().getFirst().client();
+            var small = "{\"sql\":\"INSERT INTO t VALUES(zeroblob(1000000))\"}";
+            var large = "{\"sql\":\"" + FILL_THE_DISK.getFirst() + "\"}";
+
+            for (var statements : List.of(small + "," + large, (small + ",").repeat(DISK_MEGABYTES) + small)) {
+                assertThat(client.send("/db/tx", "{\"statements\":[" + statements + "]}")
+                                .body())
+                        .contains("MB of disk space", "\"sqlite_code\":13}],\"open\":false");
+                inserts.awaitMore(10);
+            }
+
+            assertThat(cluster.leader().data().toFile().getUsableSpace() >> 20).isGreaterThan(DISK_MEGABYTES - 40);
+            check(cluster, inserts);
+        }
+    }
+
+    @Tag("full")
+    @Test
     void aRunawayThatTakesTheMemoryAndOneThatMeetsSigterm() throws Exception {
         try (var cluster = TestCluster.start(3);
                 var inserts = prepare(cluster)) {

@@ -182,13 +182,13 @@ final class TransactionExchange implements Exchange {
             } catch (IOException e) {
                 var wasClosed = link.get() == null;
                 close();
-                if (wasClosed) return null;
+                if (wasClosed) return null; // the end of the rows, as Rows has it
                 throw failed(from.node(), e);
             }
             if (link.compareAndSet(from, null)) client.links().release(from);
             var failure = failure(item);
             if (failure.isPresent()) throw failure.get();
-            return null;
+            return null; // the end of the rows, as Rows has it
         }
 
         /// The node stops the query and ends the transaction when the connection is closed.

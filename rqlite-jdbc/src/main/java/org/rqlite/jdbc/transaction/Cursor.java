@@ -60,7 +60,7 @@ final class Cursor implements Rows {
     }
 
     private @Nullable Object @Nullable [] fetch() {
-        if (ended) return null;
+        if (ended) return null; // the end of the rows, as Rows has it
         ended = true; // unless a row comes
         try {
             var row = closed ? null : read();
@@ -71,7 +71,7 @@ final class Cursor implements Rows {
             return row;
         } catch (SQLException e) {
             failure = e;
-            return null;
+            return null; // the end of the rows, as Rows has it
         } catch (RuntimeException | Error e) { // such as a row that does not fit into the heap
             failure = new SQLNonTransientException("a row could not be read", "HY000", e);
             throw e;
@@ -88,7 +88,7 @@ final class Cursor implements Rows {
             return source.next();
         } catch (LostException e) {
             repeating = true;
-            if (closed) return null;
+            if (closed) return null; // the end of the rows, as Rows has it
             caller.restart();
             return transaction.resuming(caller, e, node -> {
                 source = again(node, caller, step);

@@ -45,7 +45,7 @@ record Commits(RaftNode raft, DraftedCall.Parts parts, DraftedCalls drafted) {
         }
         var reservations = parts.reservations();
         reservations.acquire(transaction, patience);
-        var base = DraftedCall.Base.of(reservations, parts.drafts());
+        var base = DraftedCall.StartState.of(reservations, parts.drafts());
         if (!base.is(transaction.draftedAt)) {
             var fatal = drafted.run(transaction, List.of(), patience, request.firmTimeout(), _ -> {});
             if (fatal.isPresent())

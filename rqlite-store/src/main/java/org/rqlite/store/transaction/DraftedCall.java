@@ -63,8 +63,8 @@ final class DraftedCall implements AutoCloseable {
     /// The state that the holder of the reservation drafts on.
     ///
     /// @param pending the commits that lead to it from what is applied
-    record Base(long fence, List<Reservations.Pending> pending) {
-        static Base of(Reservations reservations, Drafts drafts) {
+    record StartState(long fence, List<Reservations.Pending> pending) {
+        static StartState of(Reservations reservations, Drafts drafts) {
             var proposed = reservations.pending();
             var fence = drafts.fence();
             var chain = new ArrayList<Reservations.Pending>();
@@ -73,7 +73,7 @@ final class DraftedCall implements AutoCloseable {
                 chain.add(commit);
                 fence = commit.nextFence();
             }
-            return new Base(fence, chain);
+            return new StartState(fence, chain);
         }
 
         boolean is(OptionalLong other) {
@@ -92,7 +92,7 @@ final class DraftedCall implements AutoCloseable {
     ///
     /// @throws org.rqlite.api.TransactionFailedException if a result has changed
     Progress attempt(TransactionDraft draft) throws IOException {
-        var base = Base.of(parts.reservations(), parts.drafts());
+        var base = StartState.of(parts.reservations(), parts.drafts());
         if (!draft.isAt(transaction.nextFence) || !base.is(transaction.draftedAt)) {
             var holds = base.is(transaction.draftedAt) || base.is(transaction.pinnedAt);
             if (!holds && transaction.transcript.isHeavy()) return Progress.NEEDS_PIN;
@@ -128,7 +128,7 @@ final class DraftedCall implements AutoCloseable {
     }
 
     /// @return false if it was stopped
-    private boolean restore(TransactionDraft draft, Base base) throws IOException {
+    private boolean restore(TransactionDraft draft, StartState base) throws IOException {
         if (!draft.isAt(base.fence())) {
             draft.begin(parts.room().allowedBytes());
             for (var commit : base.pending()) if (!redo(draft, commit)) return false;

@@ -75,7 +75,6 @@ record RunningParts(
         var raft = consensus.raft();
         var book = consensus.book();
         var client = consensus.client();
-        var self = parts.self();
         var forwards = new ForwardCounters(around.metrics());
         var search = new LeaderSearch(local.leadership(), local.leaderWait());
         IntSupplier level = () ->
@@ -84,36 +83,15 @@ record RunningParts(
         var running = new ClusterRequests(registry, local.leadership(), book::addressOf, client, level);
         var forwarding = new Forwarding(
                 search, client, forwards, level, () -> raft.applied().at().index() + 1);
-        var routing = new TransactionRouting(
-                self.id(),
-                local.transactions(),
-                local.levels(),
-                forwarding,
-                () -> raft.applied().members(),
-                book::addressOf);
-        var database = new ClusterDatabase(local.database(), local.levels(), forwarding, registry, routing);
+        var database = new ClusterDatabase(
+                local.database(), local.levels(), forwarding, registry, routing(consensus, local, forwarding));
         var backups = new BackupForwarding(local.backups(), search, client, forwards);
         var loads = new ClusterLoads(
                 local.loads(),
                 new LoadForwarding(search, client, forwards, forwarding::requireLevel),
                 database,
                 () -> raft.applied().record().map(ReplicatedRecord::connection));
-        var version = config.identity().version();
-        Supplier<Readiness> readiness = () -> parts.engine()
-                .probe()
-                .<Readiness>map(Readiness.DatabaseNotOk::new)
-                .orElseGet(Readiness.Ready::new);
-        var cluster = new ClusterView(
-                raft,
-                membership,
-                client,
-                book,
-                self,
-                version,
-                readiness,
-                local.levels()::isRestoring,
-                local.leaderWait(),
-                consensus.counters());
+        var cluster = view(config, parts, consensus, local, membership);
         var verifier = verifier(config, parts, around, consensus, membership);
         consensus
                 .handler()
@@ -124,6 +102,40 @@ record RunningParts(
         raft.watch(verifier::look);
         var services = new Services(database, backups, loads, cluster, verifier, running);
         return new RunningParts(consensus, local, membership, cluster, verifier, services);
+    }
+
+    private static ClusterView view(
+            StoreConfig config,
+            StorageParts parts,
+            ConsensusParts consensus,
+            LocalParts local,
+            ClusterMembership membership) {
+        var version = config.identity().version();
+        Supplier<Readiness> readiness = () -> parts.engine()
+                .probe()
+                .<Readiness>map(Readiness.DatabaseNotOk::new)
+                .orElseGet(Readiness.Ready::new);
+        return new ClusterView(
+                consensus.raft(),
+                membership,
+                consensus.client(),
+                consensus.book(),
+                parts.self(),
+                version,
+                readiness,
+                local.levels()::isRestoring,
+                local.leaderWait(),
+                consensus.counters());
+    }
+
+    private static TransactionRouting routing(ConsensusParts consensus, LocalParts local, Forwarding forwarding) {
+        return new TransactionRouting(
+                consensus.self().id(),
+                local.transactions(),
+                local.levels(),
+                forwarding,
+                () -> consensus.raft().applied().members(),
+                consensus.book()::addressOf);
     }
 
     private static Verifier verifier(
