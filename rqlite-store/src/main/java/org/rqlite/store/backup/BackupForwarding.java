@@ -69,7 +69,10 @@ public final class BackupForwarding implements Backups {
             counters.backupFailed();
             throw switch (e.kind()) {
                 case UNREACHABLE, TIMEOUT, UNKNOWN_FATE -> new LeaderNotFoundException();
-                case REFUSED -> new OverloadedException("the leader refused the request: " + e.getMessage());
+                case REFUSED ->
+                    e.isStopping()
+                            ? new LeaderNotFoundException()
+                            : new OverloadedException("the leader refused the request: " + e.getMessage());
                 case NOT_A_NODE, OTHER_PROTOCOL, OTHER_CLUSTER -> {
                     LOG.log(Level.WARNING, () -> "cannot get a backup from the leader: " + e.getMessage());
                     yield new LeaderNotFoundException();

@@ -74,7 +74,10 @@ public final class LoadForwarding {
                 case UNREACHABLE, TIMEOUT -> new LeaderNotFoundException();
                 case UNKNOWN_FATE ->
                     new CommitUnknownException("the leader did not say what became of the load: " + e.getMessage());
-                case REFUSED -> new OverloadedException("the leader refused the load: " + e.getMessage());
+                case REFUSED ->
+                    e.isStopping()
+                            ? new LeaderNotFoundException()
+                            : new OverloadedException("the leader refused the load: " + e.getMessage());
                 case NOT_A_NODE, OTHER_PROTOCOL, OTHER_CLUSTER -> {
                     LOG.log(Level.WARNING, () -> "cannot send a database to the leader: " + e.getMessage());
                     yield new LeaderNotFoundException();

@@ -7,6 +7,9 @@ import java.io.IOException;
 public final class PeerException extends IOException {
     private static final long serialVersionUID = 1L;
 
+    /// The text by which every release refuses a call while it stops.
+    static final String STOPPING = "this node is stopping";
+
     /// What is certain about a call without an answer.
     public enum Kind {
         /// Nobody accepts connections there; nothing was sent.
@@ -41,5 +44,12 @@ public final class PeerException extends IOException {
     /// @return the kind
     public Kind kind() {
         return kind;
+    }
+
+    /// Whether the node refused because it stops. If it was the leader, another node will lead.
+    ///
+    /// @return true if so; nothing was done
+    public boolean isStopping() {
+        return kind == Kind.REFUSED && String.valueOf(getMessage()).endsWith(STOPPING);
     }
 }

@@ -260,7 +260,10 @@ public final class Forwarding {
             counters.failed(request.kind());
             throw switch (e.kind()) {
                 case UNREACHABLE, TIMEOUT -> new LeaderNotFoundException();
-                case REFUSED -> new OverloadedException("the leader refused the request: " + e.getMessage());
+                case REFUSED ->
+                    e.isStopping()
+                            ? new LeaderNotFoundException()
+                            : new OverloadedException("the leader refused the request: " + e.getMessage());
                 case UNKNOWN_FATE -> repeatable ? new LeaderNotFoundException() : unknown(e);
                 case NOT_A_NODE, OTHER_PROTOCOL, OTHER_CLUSTER -> {
                     LOG.log(Level.WARNING, () -> "cannot forward to the leader: " + e.getMessage());

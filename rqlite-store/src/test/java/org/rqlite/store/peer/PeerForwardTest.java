@@ -348,7 +348,9 @@ class PeerForwardTest {
             assertThat(fault.get(20, TimeUnit.SECONDS)).isInstanceOf(SinkClosedException.class);
             assertThatThrownBy(() -> call.get(20, TimeUnit.SECONDS)).hasCauseInstanceOf(PeerException.class);
             assertThatFails(() -> client.ask(node.address(), new Question.Meta(), SOON), Kind.REFUSED)
-                    .hasMessageEndingWith("this node is stopping");
+                    .hasMessageEndingWith("this node is stopping")
+                    .isInstanceOfSatisfying(
+                            PeerException.class, e -> assertThat(e.isStopping()).isTrue());
         }
     }
 
