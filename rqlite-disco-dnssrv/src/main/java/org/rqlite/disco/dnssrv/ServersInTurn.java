@@ -16,9 +16,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.xbill.DNS.EDNSOption;
 import org.xbill.DNS.Flags;
 import org.xbill.DNS.Message;
+import org.xbill.DNS.OPTRecord;
 import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Resolver;
-import org.xbill.DNS.SimpleResolver;
+import org.xbill.DNS.Section;
 import org.xbill.DNS.TSIG;
 
 /// Asks one server after the other, twice round at most, as the C library does.
@@ -60,7 +61,7 @@ final class ServersInTurn implements Resolver {
             int index = (start + question) % servers.size();
             var server = servers.get(index);
             try {
-                var answer = resolver(server, question < servers.size()).send(query);
+                var answer = ask(server, query, question < servers.size());
                 if (isAnswer(answer)) {
                     first.set(index);
                     return answer;
@@ -86,18 +87,15 @@ final class ServersInTurn implements Resolver {
         return answer.getHeader().getFlag(Flags.TC) ? "an answer cut off" : Rcode.string(answer.getRcode());
     }
 
-    private SimpleResolver resolver(InetSocketAddress server, boolean extended) {
-        var resolver = new SimpleResolver(server);
-        resolver.setTimeout(left().compareTo(attempt) < 0 ? left() : attempt);
-        if (extended) resolver.setEDNS(0, DATAGRAM_BYTES, 0, List.of());
-        else resolver.setEDNS(-1);
-        return resolver;
+    private Message ask(InetSocketAddress server, Message query, boolean extended) throws IOException {
+        var sent = query.clone();
+        if (extended) sent.addRecord(new OPTRecord(DATAGRAM_BYTES, 0, 0), Section.ADDITIONAL);
+        return new Exchange(server, sent).run(left().compareTo(attempt) < 0 ? left() : attempt);
     }
 
     private static String reason(IOException e) {
         var said = e.getMessage();
-        if (said == null) return e.getClass().getSimpleName();
-        return said.startsWith("Timed out") ? "no answer" : said; // dnsjava's text repeats the question
+        return said == null ? e.getClass().getSimpleName() : said;
     }
 
     private static String text(InetSocketAddress server) {
