@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.rqlite.jdbc.json.JsonReader;
 import org.rqlite.jdbc.json.MalformedJsonException;
 import org.rqlite.jdbc.transport.Column;
+import org.rqlite.jdbc.transport.Reply;
 
 /// Reads what `/db/statements` or `/db/tx` answers, as it comes: results with their rows, then the rest.
 final class Answer {
@@ -73,12 +74,13 @@ final class Answer {
             return inRows ? readRow(columns.size()) : null;
         }
 
-        List<Column> columns() {
-            return columns;
+        /// The whole of it, once its rows have been read.
+        Reply with(List<@Nullable Object[]> rows) {
+            return new Reply(columns, rows, rowsAffected, rowid, failure(), failureCode, digest);
         }
 
-        OptionalLong rowsAffected() {
-            return rowsAffected;
+        List<Column> columns() {
+            return columns;
         }
 
         OptionalLong rowid() {
@@ -285,13 +287,12 @@ final class Answer {
         return code;
     }
 
-    /// Whether this is the answer to an earlier try with the same key.
-    boolean isRepeated() {
-        return repeated;
-    }
-
-    /// Whether all that is left of that answer is the outcome of its last statement.
-    boolean isPartial() {
-        return partial;
+    /// Which try the results come from.
+    ///
+    /// @param inDoubt whether an earlier one may have written
+    Reply.Source source(boolean inDoubt) {
+        if (partial) return Reply.Source.PARTIAL;
+        if (repeated) return Reply.Source.REPEATED;
+        return inDoubt ? Reply.Source.LATER_TRY : Reply.Source.ONLY_TRY;
     }
 }

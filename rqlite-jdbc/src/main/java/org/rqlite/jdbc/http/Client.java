@@ -11,6 +11,7 @@ import java.util.Optional;
 import org.rqlite.jdbc.settings.Address;
 import org.rqlite.jdbc.settings.Setting;
 import org.rqlite.jdbc.settings.Settings;
+import org.rqlite.jdbc.transport.Limits;
 
 /// What all calls of one connection share: sockets, the choice of node, the keys and the password.
 final class Client {

@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 import org.rqlite.jdbc.json.MalformedJsonException;
 import org.rqlite.jdbc.settings.Address;
 import org.rqlite.jdbc.transport.Exchange;
+import org.rqlite.jdbc.transport.Failures;
+import org.rqlite.jdbc.transport.Limits;
 import org.rqlite.jdbc.transport.NodeTransaction;
 import org.rqlite.jdbc.transport.Step;
 
@@ -132,7 +134,7 @@ final class HttpTransaction implements NodeTransaction {
                 var answer = client.answer(link, link.send(target, client.headers(key), NO_BODY, vigil));
                 var item = answer.next().orElseThrow(() -> new MalformedJsonException("a result"));
                 answer.finish();
-                item.failure().ifPresent(text -> failure = Errors.ofStatement(text, item.failureCode(), ends.stop()));
+                item.failure().ifPresent(text -> failure = Failures.ofStatement(text, item.failureCode(), ends.stop()));
                 rowid = item.rowid();
                 id = "";
             } catch (Refusal e) {

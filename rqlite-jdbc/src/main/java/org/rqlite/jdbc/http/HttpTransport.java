@@ -16,6 +16,7 @@ import org.rqlite.jdbc.settings.Setting;
 import org.rqlite.jdbc.settings.Settings;
 import org.rqlite.jdbc.transport.Call;
 import org.rqlite.jdbc.transport.Exchange;
+import org.rqlite.jdbc.transport.Limits;
 import org.rqlite.jdbc.transport.NodeTransaction;
 import org.rqlite.jdbc.transport.Transport;
 

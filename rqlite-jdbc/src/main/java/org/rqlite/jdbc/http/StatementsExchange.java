@@ -4,20 +4,18 @@ package org.rqlite.jdbc.http;
 import java.io.IOException;
 import java.nio.BufferOverflowException;
 import java.sql.SQLException;
-import java.sql.SQLNonTransientException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import org.rqlite.jdbc.json.JsonWriter;
 import org.rqlite.jdbc.json.MalformedJsonException;
 import org.rqlite.jdbc.transport.Call;
 import org.rqlite.jdbc.transport.Exchange;
+import org.rqlite.jdbc.transport.Limits;
+import org.rqlite.jdbc.transport.Reply;
 import org.rqlite.jdbc.transport.Result;
-import org.rqlite.jdbc.transport.Rows;
 import org.rqlite.jdbc.transport.Sql;
 
 /// One call to `/db/statements`.
@@ -39,9 +37,7 @@ final class StatementsExchange implements Exchange {
         this.call = call;
         this.limits = limits;
         this.target = target;
-        this.onlyReads = call.mode() != Call.Mode.READ_WRITE
-                || call.statements().stream()
-                        .allMatch(sql -> SqlKind.of(sql.text()).onlyReads());
+        this.onlyReads = call.onlyReads();
     }
 
     @Override
@@ -99,49 +95,17 @@ final class StatementsExchange implements Exchange {
     }
 
     private List<Result> read(Answer answer, Tries tries) throws IOException, SQLException {
-        record Read(Answer.Item item, List<@Nullable Object[]> rows) {}
-        var all = new ArrayList<Read>();
+        var replies = new ArrayList<Reply>();
         for (var item = answer.next(); item.isPresent(); item = answer.next()) {
-            if (all.size() == call.statements().size()) throw new MalformedJsonException("fewer results");
+            if (replies.size() == call.statements().size()) throw new MalformedJsonException("fewer results");
             var rows = new ArrayList<@Nullable Object[]>();
             for (var row = item.get().row(); row != null; row = item.get().row()) rows.add(row);
-            all.add(new Read(item.get(), rows));
+            replies.add(item.get().with(rows));
         }
-        var results = new ArrayList<Result>(all.size());
-        var failed = false;
-        for (var read : all) {
-            var item = read.item();
-            failed = item.failure().isPresent();
-            // A stopped try has not been through the log, where its key would have found the earlier one.
-            if (failed && item.failureCode() == Errors.INTERRUPT && tries.isInDoubt() && !answer.isRepeated()) {
-                throw Errors.unknown(item.failure().orElseThrow(), null);
-            }
-            results.add(answer.isPartial() && !failed ? remembered(item) : result(item, read.rows()));
-        }
-        if (!failed && all.size() < call.statements().size()) throw new MalformedJsonException("more results");
-        return results;
-    }
-
-    private Result result(Answer.Item item, List<@Nullable Object[]> rows) {
-        var failure = item.failure().map(text -> Errors.ofStatement(text, item.failureCode(), limits.stop()));
-        var inMemory = Rows.of(rows);
-        if (failure.isEmpty())
-            return new Result.Done(item.columns(), inMemory, item.rowsAffected().orElse(0), item.rowid());
-        if (rows.isEmpty() || !onlyReads || call.statements().size() > 1) return new Result.Failed(failure.get());
-        return new Result.Done(item.columns(), Rows.thenFailing(inMemory, failure.get()), 0, OptionalLong.empty());
-    }
-
-    /// A statement of which the cluster remembers only that it has run, and of the last one also the count.
-    private Result remembered(Answer.Item item) throws SQLException {
-        if (call.statements().size() == 1
-                && SqlKind.of(call.statements().get(0).text()).mayReturnRows()) {
-            throw new SQLNonTransientException(
-                    "the statement was carried out, but the rows that it returned were lost with a node;"
-                            + " do not run it again, read the data with a query",
-                    "RQ001");
-        }
-        var count = item.rowsAffected().orElse(Statement.SUCCESS_NO_INFO);
-        return new Result.Done(List.of(), Rows.of(List.of()), count, item.rowid());
+        var failed =
+                !replies.isEmpty() && replies.get(replies.size() - 1).failure().isPresent();
+        if (!failed && replies.size() < call.statements().size()) throw new MalformedJsonException("more results");
+        return Reply.results(call, onlyReads, replies, answer.source(tries.isInDoubt()), limits);
     }
 
     static byte[] body(Call call) {

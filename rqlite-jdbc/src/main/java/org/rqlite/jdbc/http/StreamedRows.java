@@ -11,6 +11,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.rqlite.jdbc.json.MalformedJsonException;
 import org.rqlite.jdbc.transport.Column;
+import org.rqlite.jdbc.transport.Failures;
+import org.rqlite.jdbc.transport.Limits;
 import org.rqlite.jdbc.transport.Result;
 import org.rqlite.jdbc.transport.Rows;
 import org.rqlite.jdbc.transport.SeenRows;
@@ -64,7 +66,7 @@ final class StreamedRows implements Rows {
         if (ahead == null) {
             answer.finish();
             failure = item.failure()
-                    .map(text -> Errors.ofStatement(text, item.failureCode(), limits.stop()))
+                    .map(text -> Failures.ofStatement(text, item.failureCode(), limits.stop()))
                     .orElse(null);
             client.links().release(from);
         } else {
@@ -119,7 +121,7 @@ final class StreamedRows implements Rows {
         if (again.count() < seen.count()) {
             answer.finish();
             if (item.failure().isPresent())
-                throw Errors.ofStatement(item.failure().get(), item.failureCode(), limits.stop());
+                throw Failures.ofStatement(item.failure().get(), item.failureCode(), limits.stop());
         }
         if (!again.equals(seen) || !item.columns().equals(columns)) {
             throw new SQLTransientConnectionException(

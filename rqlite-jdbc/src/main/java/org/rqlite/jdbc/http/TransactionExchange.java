@@ -7,12 +7,15 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.rqlite.jdbc.json.JsonWriter;
 import org.rqlite.jdbc.json.MalformedJsonException;
 import org.rqlite.jdbc.settings.Address;
 import org.rqlite.jdbc.transport.Exchange;
+import org.rqlite.jdbc.transport.Failures;
+import org.rqlite.jdbc.transport.Limits;
 import org.rqlite.jdbc.transport.LostException;
 import org.rqlite.jdbc.transport.Result;
 import org.rqlite.jdbc.transport.Rows;
@@ -42,7 +45,7 @@ final class TransactionExchange implements Exchange {
             return Tries.withoutEffect(client, limits, transaction.onlyReads()).run(link -> send(link, body));
         }
         var stop = limits.stop();
-        if (stop.isPresent()) throw Errors.stopped(stop.get(), stop.get().text());
+        if (stop.isPresent()) throw Failures.stopped(stop.get(), stop.get().text());
         var node = transaction.node();
         Link link = null;
         try {
@@ -69,7 +72,7 @@ final class TransactionExchange implements Exchange {
         if (cause instanceof Refusal refusal && !refusal.isPassing()) return Errors.refused(refusal, node, stop);
         // a node that hangs must not get the next call too
         if (stop.isEmpty() || stop.get() == Limits.Stop.NETWORK_TIMEOUT) client.failed(node, cause);
-        if (stop.isPresent()) return Errors.stopped(stop.get(), stop.get().text());
+        if (stop.isPresent()) return Failures.stopped(stop.get(), stop.get().text());
         return new LostException(node + ": " + Errors.describe(cause), cause);
     }
 
@@ -88,10 +91,13 @@ final class TransactionExchange implements Exchange {
                 var item = next.get();
                 var rows = new ArrayList<@Nullable Object[]>();
                 for (var row = item.row(); row != null; row = item.row()) {
-                    if (streams) return List.of(done(item, new Arriving(link, answer, item, row)));
+                    if (streams) {
+                        var arriving = new Arriving(link, answer, item, row);
+                        return List.of(new Result.Done(item.columns(), arriving, 0, OptionalLong.empty()));
+                    }
                     rows.add(row);
                 }
-                results.add(result(item, rows));
+                results.add(item.with(rows).result(steps, limits));
                 digests.add(item.digest());
             }
             var failed = !results.isEmpty() && results.get(results.size() - 1) instanceof Result.Failed;
@@ -108,27 +114,6 @@ final class TransactionExchange implements Exchange {
     private String timeouts() {
         var millis = limits.queryMillis();
         return millis.isEmpty() ? "" : "&timeout=" + millis.getAsLong() + "ms";
-    }
-
-    private Result result(Answer.Item item, List<@Nullable Object[]> rows) {
-        var failure = failure(item);
-        var inMemory = Rows.of(rows);
-        if (failure.isEmpty()) return done(item, inMemory);
-        // rows that no digest covers are not shown
-        if (rows.isEmpty() || item.digest().isEmpty() || !isOneQuery()) return new Result.Failed(failure.get());
-        return done(item, Rows.thenFailing(inMemory, failure.get()));
-    }
-
-    private boolean isOneQuery() {
-        return steps.size() == 1 && SqlKind.of(steps.get(0).sql().text()).onlyReads();
-    }
-
-    private Optional<SQLException> failure(Answer.Item item) {
-        return item.failure().map(text -> Errors.ofStatement(text, item.failureCode(), limits.stop()));
-    }
-
-    private static Result done(Answer.Item item, Rows rows) {
-        return new Result.Done(item.columns(), rows, item.rowsAffected().orElse(0), item.rowid());
     }
 
     private byte[] body() throws SQLException {
@@ -186,7 +171,7 @@ final class TransactionExchange implements Exchange {
                 throw failed(from.node(), e);
             }
             if (link.compareAndSet(from, null)) client.links().release(from);
-            var failure = failure(item);
+            var failure = item.with(List.of()).error(limits);
             if (failure.isPresent()) throw failure.get();
             return null; // the end of the rows, as Rows has it
         }

@@ -10,6 +10,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.rqlite.jdbc.settings.Address;
+import org.rqlite.jdbc.transport.Failures;
+import org.rqlite.jdbc.transport.Limits;
 
 /// Sends one call to node after node until it has an answer, and knows whether a write may have been carried out.
 final class Tries {
@@ -84,7 +86,7 @@ final class Tries {
         var stop = limits.stop();
         var expired = cause instanceof Refusal refusal && refusal.code().equals("key_expired");
         if (cause instanceof Refusal refusal && !refusal.isPassing() && (inDoubt || !expired)) {
-            throw inDoubt ? Errors.unknown(cause.getMessage(), cause) : Errors.refused(refusal, node, stop);
+            throw inDoubt ? Failures.unknown(cause.getMessage(), cause) : Errors.refused(refusal, node, stop);
         }
         if (stop.isPresent()) {
             // A node that hangs must not get the next call too. If only the statement was slow, the leader is found
@@ -113,12 +115,12 @@ final class Tries {
 
     private SQLException stopped(Limits.Stop stop) {
         var message = stop.text() + (failures.isEmpty() ? "" : " (" + Errors.list(failures) + ")");
-        return inDoubt ? Errors.unknown(message, last) : Errors.stopped(stop, message);
+        return inDoubt ? Failures.unknown(message, last) : Failures.stopped(stop, message);
     }
 
     private SQLException gaveUp() {
         var message = "no node could serve the call within failoverTimeout (" + Errors.list(failures) + ")";
-        if (inDoubt) return Errors.unknown(message, last);
+        if (inDoubt) return Failures.unknown(message, last);
         return new SQLTransientConnectionException(message + "; nothing was written", "08006", last);
     }
 }

@@ -4,6 +4,7 @@ package org.rqlite.jdbc.http;
 import java.io.IOException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.rqlite.jdbc.transport.Limits;
 
 /// Waits for the answer to one try, for as long as its node is alive and the call is wanted.
 ///

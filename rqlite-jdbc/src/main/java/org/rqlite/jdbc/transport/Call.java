@@ -28,4 +28,10 @@ public record Call(
     public Call {
         statements = List.copyOf(statements);
     }
+
+    /// Whether it certainly writes nothing (J3).
+    public boolean onlyReads() {
+        return mode != Mode.READ_WRITE
+                || statements.stream().allMatch(sql -> SqlKind.of(sql.text()).onlyReads());
+    }
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.rqlite.jdbc.http;
+package org.rqlite.jdbc.transport;
 
 import java.util.List;
 
@@ -7,7 +7,7 @@ import java.util.List;
 ///
 /// @param onlyReads whether it certainly writes nothing
 /// @param mayReturnRows whether its last statement may have a result set
-record SqlKind(boolean onlyReads, boolean mayReturnRows) {
+public record SqlKind(boolean onlyReads, boolean mayReturnRows) {
     private enum Word {
         SELECT,
         VALUES,
@@ -23,7 +23,8 @@ record SqlKind(boolean onlyReads, boolean mayReturnRows) {
 
     private static final List<Word> WORDS = List.of(Word.values());
 
-    static SqlKind of(String sql) {
+    /// Reads a text.
+    public static SqlKind of(String sql) {
         var onlyReads = true;
         var rows = false;
         Word first = null; // of the statement

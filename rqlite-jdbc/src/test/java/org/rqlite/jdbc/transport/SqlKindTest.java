@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.rqlite.jdbc.http;
+package org.rqlite.jdbc.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

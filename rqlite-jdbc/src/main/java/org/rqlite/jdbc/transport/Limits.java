@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.rqlite.jdbc.http;
+package org.rqlite.jdbc.transport;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -9,9 +9,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /// What ends a call before its answer has come. Only [#cancel] is for other threads.
-final class Limits {
+public final class Limits {
     /// Why a call ends.
-    enum Stop {
+    public enum Stop {
         CLOSED("the connection was closed"),
         INTERRUPTED("the thread was interrupted"),
         NETWORK_TIMEOUT("no answer came within the network timeout"),
@@ -24,12 +24,13 @@ final class Limits {
             this.text = text;
         }
 
-        String text() {
+        /// The reason as a message.
+        public String text() {
             return text;
         }
 
         /// Whether there is still time to ask the node to stop, and to hear what became of the call.
-        boolean isGentle() {
+        public boolean isGentle() {
             return this == CANCELLED || this == QUERY_TIMEOUT;
         }
     }
@@ -41,7 +42,7 @@ final class Limits {
     private volatile boolean cancelled;
 
     /// A timeout of zero is none.
-    Limits(BooleanSupplier closed, Duration query, Duration network) {
+    public Limits(BooleanSupplier closed, Duration query, Duration network) {
         this.closed = closed;
         this.queryNanos = nanos(query);
         this.networkNanos = nanos(network);
@@ -52,21 +53,27 @@ final class Limits {
     }
 
     /// The same for a call that is no statement.
-    Limits withoutQueryTimeout() {
+    public Limits withoutQueryTimeout() {
         return new Limits(closed, Duration.ZERO, Duration.ofNanos(networkNanos));
     }
 
     /// Lets the timeouts count from now.
-    void restart() {
+    public void restart() {
         start = System.nanoTime();
     }
 
-    void cancel() {
+    /// Notes that the application has cancelled the call.
+    public void cancel() {
         cancelled = true;
     }
 
+    /// Whether the call was cancelled or its connection closed. Any thread.
+    public boolean isCalledOff() {
+        return cancelled || closed.getAsBoolean();
+    }
+
     /// Why the call must end now.
-    Optional<Stop> stop() {
+    public Optional<Stop> stop() {
         var elapsed = System.nanoTime() - start;
         if (closed.getAsBoolean()) return Optional.of(Stop.CLOSED);
         if (Thread.currentThread().isInterrupted()) return Optional.of(Stop.INTERRUPTED);
@@ -76,23 +83,23 @@ final class Limits {
     }
 
     /// Throws if the call must end now.
-    void check() throws IOException {
+    public void check() throws IOException {
         var stop = stop();
         if (stop.isPresent()) throw new IOException(stop.get().text());
     }
 
     /// The time until the first timeout.
-    long remainingNanos() {
+    public long remainingNanos() {
         return Math.min(queryNanos, networkNanos) - (System.nanoTime() - start);
     }
 
     /// The time until the network timeout.
-    long networkNanos() {
+    public long networkNanos() {
         return networkNanos - (System.nanoTime() - start);
     }
 
     /// The rest of the query timeout, rounded up so that the node's timeout does not pass before ours.
-    OptionalLong queryMillis() {
+    public OptionalLong queryMillis() {
         if (queryNanos == Long.MAX_VALUE) return OptionalLong.empty();
         return OptionalLong.of(Math.max(0, queryNanos - (System.nanoTime() - start)) / 1_000_000 + 1);
     }
