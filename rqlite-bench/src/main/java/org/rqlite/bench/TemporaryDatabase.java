@@ -4,7 +4,7 @@ package org.rqlite.bench;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import org.rqlite.api.Statement;
 import org.rqlite.api.StatementResult;
@@ -41,12 +41,14 @@ final class TemporaryDatabase implements AutoCloseable {
     @Override
     public void close() throws IOException {
         engine.close();
-        var files = new ArrayList<Path>();
-        try (var listed = Files.newDirectoryStream(folder)) {
-            listed.forEach(files::add);
+        delete(folder);
+    }
+
+    /// Deletes a folder and all that it holds.
+    static void delete(Path tree) throws IOException {
+        try (var files = Files.walk(tree)) {
+            for (var file : files.sorted(Comparator.reverseOrder()).toList()) Files.delete(file);
         }
-        for (var file : files) Files.delete(file);
-        Files.delete(folder);
     }
 
     // or the time of a failure would be measured

@@ -18,14 +18,13 @@ final class DraftWatch implements Runnable {
     static final Draft POSTPONED = new Draft.Ended(0, () -> false);
 
     private static final long MEASURED_NANOS = Duration.ofMillis(1).toNanos();
-    // the rows of all texts are on the heap of every node together
-    private static final long RESULT_BYTES_MAX =
-            Math.max(128L << 20, Runtime.getRuntime().maxMemory() / 4);
 
     private final Writer writer;
     private final BooleanSupplier writerWaits;
     private final LongSupplier freeBytes;
     private final long freeBytesBefore;
+    private final long growthBytesMax;
+    private final long resultBytesMax; // the rows of all texts are on the heap of every node together
     // all below is guarded by this
     private @Nullable DraftRequest request; // null before the first request and after the last
     private @Nullable Draft stop;
@@ -41,7 +40,15 @@ final class DraftWatch implements Runnable {
     /// @param writerWaits whether the log must be applied now
     /// @param freeBytes of this node's disk
     /// @param freeBytesBefore when the draft began
-    DraftWatch(Writer writer, BooleanSupplier writerWaits, LongSupplier freeBytes, long freeBytesBefore) {
+    DraftWatch(
+            Writer writer,
+            BooleanSupplier writerWaits,
+            LongSupplier freeBytes,
+            long freeBytesBefore,
+            EngineConfig.Memory memory) {
+        // a node in its own process always returns the largest value; an embedded one keeps to its part of the heap
+        resultBytesMax = Math.max(memory.shared() ? 0 : 128L << 20, memory.bytes() / 4);
+        growthBytesMax = MemoryGauge.growthTolerated(memory);
         this.writer = writer;
         this.writerWaits = writerWaits;
         this.freeBytes = freeBytes;
@@ -73,8 +80,8 @@ final class DraftWatch implements Runnable {
     /// A text has ended with rows of so many bytes; returns whether the request may go on.
     synchronized boolean endText(long bytes) {
         resultBytes += bytes;
-        if (resultBytes > RESULT_BYTES_MAX) {
-            stop(new Draft.OutOfMemory("stopped: the results of the request exceed " + (RESULT_BYTES_MAX >> 20)
+        if (resultBytes > resultBytesMax) {
+            stop(new Draft.OutOfMemory("stopped: the results of the request exceed " + (resultBytesMax >> 20)
                     + " MB; read the rows with a query instead"));
         }
         return stop == null;
@@ -115,7 +122,7 @@ final class DraftWatch implements Runnable {
             stop(POSTPONED);
         } else if (lacksRoom(running)) {
             stop(new Draft.OutOfRoom());
-        } else if (MemoryGauge.nativeBytes() - memoryBefore > MemoryGauge.growthMax()) {
+        } else if (MemoryGauge.nativeBytes() - memoryBefore > growthBytesMax) {
             stop(new Draft.OutOfMemory(MemoryGauge.exceeded()));
         } else if (Duration.ofNanos(now - textNanos).compareTo(running.textTimeMax()) > 0) {
             outOfBudget();

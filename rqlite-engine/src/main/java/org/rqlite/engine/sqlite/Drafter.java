@@ -20,6 +20,7 @@ final class Drafter implements AutoCloseable {
     private final Writer writer;
     private final DraftRunner runner;
     private final long pageBytes;
+    private final EngineConfig.Memory memory;
     private long cacheBytes;
     private long roomBytes; // for which the limits of this draft are set; 0 for none yet
     private boolean spent;
@@ -27,6 +28,7 @@ final class Drafter implements AutoCloseable {
     /// @param original the writer that applies the log; it must not run while any method of the drafter does
     Drafter(EngineConfig config, ScriptCache scripts, Writer original) {
         this.original = original;
+        memory = config.memory();
         schemaVersion = original.schema().version();
         settings = original.state().settings();
         writer = Writer.open(config, settings);
@@ -55,7 +57,7 @@ final class Drafter implements AutoCloseable {
     }
 
     DraftWatch watch(BooleanSupplier writerWaits, LongSupplier freeBytes, long freeBytesBefore) {
-        return new DraftWatch(writer, writerWaits, freeBytes, freeBytesBefore);
+        return new DraftWatch(writer, writerWaits, freeBytes, freeBytesBefore, memory);
     }
 
     /// Begins a draft that stays open between requests, until [#end].

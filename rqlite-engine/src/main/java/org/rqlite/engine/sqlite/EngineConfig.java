@@ -14,6 +14,7 @@ import java.time.Duration;
 /// @param readTimeMax longest a read may hold back a snapshot that was asked for twice
 /// @param longReadAge how long a read runs before it counts as long and no longer holds up others
 /// @param damage is asked when SQLite reports corruption
+/// @param memory the part of the Java heap from which the limits on values and results are derived
 public record EngineConfig(
         Path databaseFile,
         int readers,
@@ -22,7 +23,21 @@ public record EngineConfig(
         boolean mmap,
         Duration readTimeMax,
         Duration longReadAge,
-        DamageCheck damage) {
+        DamageCheck damage,
+        Memory memory) {
+    /// The part of the Java heap that a node may plan with.
+    ///
+    /// @param bytes its size
+    /// @param shared whether the heap is that of an application in which the node is embedded
+    public record Memory(long bytes, boolean shared) {
+        /// The whole heap of this process.
+        ///
+        /// @return not shared
+        public static Memory wholeHeap() {
+            return new Memory(Runtime.getRuntime().maxMemory(), false);
+        }
+    }
+
     /// Checks the bounds.
     public EngineConfig {
         if (readers < 1) throw new IllegalArgumentException("readers must be at least 1: " + readers);
@@ -60,7 +75,8 @@ public record EngineConfig(
                 mmap,
                 readTimeMax,
                 Duration.ofMillis(100),
-                DamageCheck.NONE);
+                DamageCheck.NONE,
+                Memory.wholeHeap());
     }
 
     /// The same settings with another check for damage.
@@ -69,7 +85,16 @@ public record EngineConfig(
     /// @return the settings
     public EngineConfig with(DamageCheck check) {
         return new EngineConfig(
-                databaseFile, readers, readQueueSizeMax, valueSizeMax, mmap, readTimeMax, longReadAge, check);
+                databaseFile, readers, readQueueSizeMax, valueSizeMax, mmap, readTimeMax, longReadAge, check, memory);
+    }
+
+    /// The same settings with another part of the heap.
+    ///
+    /// @param other in place of [#memory()]
+    /// @return the settings
+    public EngineConfig with(Memory other) {
+        return new EngineConfig(
+                databaseFile, readers, readQueueSizeMax, valueSizeMax, mmap, readTimeMax, longReadAge, damage, other);
     }
 
     /// The usual settings: two readers a processor, 1,024 reads waiting, values up to 128 MB, ten

@@ -13,10 +13,12 @@ final class LargeValues {
     static final int BYTES_MIN = 1 << 20;
 
     private final long heapBytes;
+    private final boolean shared;
     private final AtomicLong heldBytes = new AtomicLong();
 
-    LargeValues(long heapBytes) {
-        this.heapBytes = heapBytes;
+    LargeValues(EngineConfig.Memory memory) {
+        heapBytes = memory.bytes();
+        shared = memory.shared();
     }
 
     /// The largest value that a read may copy to the heap.
@@ -29,8 +31,8 @@ final class LargeValues {
     /// @return empty unless the heap sets a lower limit than the configuration
     String advice(int valueSizeMax) {
         if (valueBytesMax() >= valueSizeMax) return "";
-        return ": this node reads values of up to " + (valueBytesMax() >> 20)
-                + " MB, a third of its heap; give it a larger heap with -Xmx";
+        return ": this node reads values of up to " + (valueBytesMax() >> 20) + " MB, a third of its "
+                + (shared ? "memory" : "heap") + "; give it " + more();
     }
 
     /// Counts a value until it is released. A read that holds all counted values is never refused.
@@ -42,7 +44,11 @@ final class LargeValues {
         if (before == ownBytes || before + bytes <= heapBytes / 4) return;
         release(bytes);
         throw new OverloadedException("too many large values are being read at once, limit_mb="
-                + ((heapBytes / 4) >> 20) + "; try again later, or give the node a larger heap with -Xmx");
+                + ((heapBytes / 4) >> 20) + "; try again later, or give the node " + more());
+    }
+
+    private String more() {
+        return shared ? "more with the setting `memory`" : "a larger heap with -Xmx";
     }
 
     void release(long bytes) {

@@ -13,7 +13,9 @@ import java.util.regex.Pattern;
 
 /// Measures the memory of the process outside the Java heap, which is where SQLite allocates.
 ///
-/// SQLite is built without memory statistics, so its own heap limits have no effect. Any thread may call.
+/// SQLite is built without memory statistics, so its own heap limits have no effect. The measure and its limit
+/// belong to the process, not to a node: the whole heap is left out of the measure, also the part that an application
+/// around an embedded node uses, and the limit is what the machine has beside the whole heap. Any thread may call.
 final class MemoryGauge {
     private static final long MB = 1 << 20;
     private static final long GROWTH_CEILING = 2048 * MB;
@@ -64,6 +66,12 @@ final class MemoryGauge {
     /// @return bytes
     static long growthMax() {
         return GROWTH_MAX;
+    }
+
+    /// The growth at which a request of a node is stopped. The resident part of the heap can only be estimated, and
+    /// while an application fills its heap the estimate can be wrong by a fifth of that heap.
+    static long growthTolerated(EngineConfig.Memory memory) {
+        return GROWTH_MAX + (memory.shared() ? Runtime.getRuntime().maxMemory() / 4 : 0);
     }
 
     /// Half of the memory beside the heap, or more if the largest value needs it and it is there; at most 2 GB.

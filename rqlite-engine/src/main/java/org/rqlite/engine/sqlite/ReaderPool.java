@@ -37,7 +37,7 @@ final class ReaderPool implements AutoCloseable {
     private final BooleanSupplier foreignKeys; // the writer's setting
     private final long longNanos;
     private final MemoryGuard memory; // the watchdog's thread only
-    private final LargeValues largeValues = new LargeValues(Runtime.getRuntime().maxMemory());
+    private final LargeValues largeValues;
     private final Ticker watchdog = Ticker.start("sqlite-read-watchdog");
     private final Runnable watch = this::watch;
 
@@ -56,11 +56,13 @@ final class ReaderPool implements AutoCloseable {
         this.scripts = scripts;
         this.foreignKeys = foreignKeys;
         this.memory = memory;
+        largeValues = new LargeValues(config.memory());
         longNanos = config.longReadAge().toNanos();
     }
 
     static ReaderPool start(EngineConfig config, ScriptCache scripts, BooleanSupplier foreignKeys) {
-        return start(config, scripts, foreignKeys, new MemoryGuard(MemoryGauge::nativeBytes, MemoryGauge::growthMax));
+        var memory = new MemoryGuard(MemoryGauge::nativeBytes, () -> MemoryGauge.growthTolerated(config.memory()));
+        return start(config, scripts, foreignKeys, memory);
     }
 
     static ReaderPool start(EngineConfig config, ScriptCache scripts, BooleanSupplier foreignKeys, MemoryGuard memory) {
@@ -110,11 +112,40 @@ final class ReaderPool implements AutoCloseable {
         void run(Reader reader, ReadLimit limit);
     }
 
-    /// Runs a read and waits for its end.
+    /// Runs a read and waits for its end. A platform thread runs it itself if a connection is free, because waking
+    /// another thread takes longer than most reads.
     ///
     /// @throws ReadersClosedException if the pool was closed before the read had any result
     void read(Request request, ResultSink results, Cancellation cancellation) {
-        put(new Read.Query(request, results, cancellation)).await();
+        var query = new Read.Query(request, results, cancellation);
+        var lender = Thread.currentThread().isVirtual() ? null : borrow(query);
+        if (lender == null) {
+            put(query).await();
+            return;
+        }
+        try {
+            lender.run(query.limit(), query::run);
+        } finally {
+            lender.release(query, true);
+        }
+    }
+
+    private @Nullable Worker borrow(Read read) {
+        lock.lock();
+        try {
+            if (!closed && waiting.isEmpty() && shortReads < config.readers() && hasPlaceFor(read)) {
+                for (var worker : workers) {
+                    if (worker.read != null || !worker.permanent) continue;
+                    worker.borrower = Thread.currentThread();
+                    worker.assign(read, Lane.SHORT);
+                    watchdog.set(watch);
+                    return worker;
+                }
+            }
+            return null; // the read takes its turn in the queue
+        } finally {
+            lock.unlock();
+        }
     }
 
     /// Runs something else that reads, exactly once and without a limit of its own, and waits for its end.
@@ -219,6 +250,7 @@ final class ReaderPool implements AutoCloseable {
             var watched = new ArrayList<>(workers);
             watched.removeIf(worker -> worker.read == null || now - worker.begunNanos < Ticker.TICK_NANOS);
             watched.sort(Comparator.comparingLong(worker -> worker.begunNanos - now));
+            watched.forEach(Worker::stopIfBorrowerIsInterrupted);
             var excess = waiting.size();
             for (var worker : watched) {
                 if (now - worker.begunNanos < longNanos) break;
@@ -310,7 +342,8 @@ final class ReaderPool implements AutoCloseable {
         private volatile @Nullable Reader reader; // an extra worker opens its own
         private volatile ReadLimit running = ReadLimit.NONE;
         private volatile long trialCpuNanos; // processor time of the thread when its last trial began
-        private @Nullable Read read; // guarded by lock, like the next three
+        private @Nullable Read read; // guarded by lock, like the next four
+        private @Nullable Thread borrower; // runs the read in the place of the worker's thread
         private Lane lane = Lane.IDLE;
         private long begunNanos;
         private boolean retired;
@@ -328,7 +361,7 @@ final class ReaderPool implements AutoCloseable {
             read = next;
             begunNanos = System.nanoTime();
             moveTo(first);
-            assigned.signal();
+            if (borrower == null) assigned.signal();
         }
 
         void moveTo(Lane next) {
@@ -343,6 +376,10 @@ final class ReaderPool implements AutoCloseable {
             if (cpuNanos >= longNanos / 4 || now - begunNanos >= longNanos * 10) running.abandon();
         }
 
+        void stopIfBorrowerIsInterrupted() {
+            if (borrower != null && borrower.isInterrupted()) running.stop(Cancellation.CLIENT_GONE);
+        }
+
         void interruptIfStopped() {
             var open = reader;
             if (open != null) open.interruptIfStopped();
@@ -351,12 +388,20 @@ final class ReaderPool implements AutoCloseable {
 
         private void work() {
             try {
-                for (var next = take(); next != null; next = take()) release(next, serve(next));
+                while (serveNext()) {}
             } finally {
                 var open = reader;
                 if (open != null) open.close();
                 workers.remove(this);
             }
+        }
+
+        /// A method of its own, so that no variable keeps the last read alive while the thread waits.
+        private boolean serveNext() {
+            var next = take();
+            if (next == null) return false;
+            release(next, serve(next));
+            return true;
         }
 
         /// Waits for a read.
@@ -366,7 +411,7 @@ final class ReaderPool implements AutoCloseable {
             lock.lock();
             try {
                 var left = IDLE_NANOS;
-                while (read == null && !closed && left > 0) {
+                while (borrower != null || (read == null && !closed && left > 0)) {
                     try {
                         if (permanent) assigned.await();
                         else left = assigned.awaitNanos(left);
@@ -429,6 +474,8 @@ final class ReaderPool implements AutoCloseable {
             lock.lock();
             try {
                 read = null;
+                borrower = null;
+                if (closed) assigned.signal();
                 moveTo(Lane.IDLE);
                 if (!answered) {
                     defer(served);

@@ -88,6 +88,11 @@ public final class SqliteEngine implements AutoCloseable {
         }
     }
 
+    /// Loads the native library, which the first connection would otherwise do.
+    public static void loadLibrary() {
+        LowLevelSqlite.inMemory().close();
+    }
+
     /// Opens a database.
     ///
     /// @param config where it is and how it is read; if the main file is missing it is made, otherwise it holds
@@ -206,7 +211,7 @@ public final class SqliteEngine implements AutoCloseable {
     /// limit if the request has no `dbTimeout`.
     ///
     /// @param request let pass by the gate
-    /// @param results called from another thread; may block
+    /// @param results may be called from another thread, and may block
     /// @throws org.rqlite.api.OverloadedException if too many reads wait; nothing was run
     /// @throws org.rqlite.api.SinkClosedException if `results` threw it
     public void query(Request request, ResultSink results) {
@@ -216,7 +221,7 @@ public final class SqliteEngine implements AutoCloseable {
     /// Answers a read that another thread may cancel; otherwise as [#query(Request, ResultSink)].
     ///
     /// @param request let pass by the gate
-    /// @param results called from another thread; may block
+    /// @param results may be called from another thread, and may block
     /// @param cancellation fails the statement that runs, and those after it
     public void query(Request request, ResultSink results, Cancellation cancellation) {
         readers.query(request, results, cancellation);
@@ -281,7 +286,7 @@ public final class SqliteEngine implements AutoCloseable {
     /// Answers a read without blocking.
     ///
     /// @param request let pass by the gate
-    /// @param results called from another thread; may block
+    /// @param results may be called from another thread, and may block
     /// @param cancellation fails the statement that runs, and those after it
     /// @return fails as [#query] does; completed on a reader's thread
     public CompletableFuture<Boolean> start(Request request, ResultSink results, Cancellation cancellation) {

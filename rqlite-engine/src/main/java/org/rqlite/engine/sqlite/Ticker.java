@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.engine.sqlite;
 
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
@@ -9,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// without any, so that many short drafts or reads cause no context switches.
 final class Ticker implements AutoCloseable {
     static final long TICK_NANOS = Duration.ofMillis(10).toNanos();
+    private static final System.Logger LOG = System.getLogger(Ticker.class.getName());
     private static final long IDLE_NANOS = Duration.ofSeconds(1).toNanos();
 
     private final Thread thread;
@@ -16,6 +18,7 @@ final class Ticker implements AutoCloseable {
     private volatile long usedNanos;
     private volatile boolean idle;
     private volatile boolean closed;
+    private boolean hasFailed; // the thread only
 
     private Ticker(String name) {
         thread = Thread.ofPlatform().name(name).daemon().unstarted(this::work);
@@ -44,12 +47,23 @@ final class Ticker implements AutoCloseable {
             LockSupport.parkNanos(TICK_NANOS);
             var due = check;
             if (due != null) {
-                due.run();
+                run(due);
             } else if (System.nanoTime() - usedNanos > IDLE_NANOS) {
                 idle = true;
                 if (check == null && !closed) LockSupport.park();
                 idle = false;
             }
+        }
+    }
+
+    // Without this thread no limit would hold any more. In a heap that an application shares, memory may lack for a
+    // moment.
+    private void run(Runnable due) {
+        try {
+            due.run();
+        } catch (RuntimeException | Error e) {
+            if (!hasFailed) LOG.log(Level.ERROR, "a check of " + thread.getName() + " failed, it is tried again", e);
+            hasFailed = true;
         }
     }
 

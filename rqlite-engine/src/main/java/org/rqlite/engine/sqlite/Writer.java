@@ -87,6 +87,15 @@ final class Writer implements AutoCloseable {
     /// Opens the database; settings in the order that each needs.
     static Writer open(EngineConfig config, ConnectionState state) {
         var connection = LowLevelSqlite.readWrite(config.databaseFile());
+        try {
+            return on(connection, config, state);
+        } catch (RuntimeException e) {
+            connection.close();
+            throw e;
+        }
+    }
+
+    private static Writer on(SqliteConnection connection, EngineConfig config, ConnectionState state) {
         connection.run("PRAGMA page_size = 4096");
         expect(connection, "PRAGMA journal_mode = WAL", "wal");
         connection.run("PRAGMA synchronous = OFF");

@@ -26,7 +26,8 @@ class EngineConfigTest {
                         true,
                         Duration.ofMinutes(10),
                         Duration.ofMillis(100),
-                        DamageCheck.NONE));
+                        DamageCheck.NONE,
+                        EngineConfig.Memory.wholeHeap()));
     }
 
     @ParameterizedTest
@@ -50,7 +51,15 @@ class EngineConfigTest {
     void refusesThatEveryReadIsLong() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new EngineConfig(
-                        FILE, 1, 1, 1024, false, Duration.ofSeconds(1), Duration.ZERO, DamageCheck.NONE))
+                        FILE,
+                        1,
+                        1,
+                        1024,
+                        false,
+                        Duration.ofSeconds(1),
+                        Duration.ZERO,
+                        DamageCheck.NONE,
+                        EngineConfig.Memory.wholeHeap()))
                 .withMessage("age of a long read must be positive: PT0S");
     }
 

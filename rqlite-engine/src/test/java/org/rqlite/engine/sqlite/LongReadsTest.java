@@ -58,7 +58,8 @@ class LongReadsTest {
                 true,
                 Duration.ofMinutes(1),
                 Duration.ofMillis(40),
-                DamageCheck.NONE);
+                DamageCheck.NONE,
+                EngineConfig.Memory.wholeHeap());
         pool = ReaderPool.start(config, new ScriptCache(), () -> false);
     }
 

@@ -79,8 +79,11 @@ class ReadMemoryTest {
 
     @Test
     void aRowOfManyHugeValuesFailsBeforeItIsComputed() {
-        try (var reader =
-                Reader.open(TestEngine.config(folder), new ScriptCache(), () -> false, new LargeValues(600 * MB))) {
+        try (var reader = Reader.open(
+                TestEngine.config(folder),
+                new ScriptCache(),
+                () -> false,
+                new LargeValues(new EngineConfig.Memory(600 * MB, false)))) {
             var sink = new RecordingSink();
 
             reader.read(request("SELECT " + "zeroblob(30000000), ".repeat(39) + "1"), ReadLimit.NONE, sink);
@@ -97,8 +100,11 @@ class ReadMemoryTest {
 
     @Test
     void aValueThatTheHeapCannotHoldFailsItsStatement() {
-        try (var reader =
-                Reader.open(TestEngine.config(folder), new ScriptCache(), () -> false, new LargeValues(6 * MB))) {
+        try (var reader = Reader.open(
+                TestEngine.config(folder),
+                new ScriptCache(),
+                () -> false,
+                new LargeValues(new EngineConfig.Memory(6 * MB, false)))) {
             var sink = new RecordingSink();
 
             reader.read(request("SELECT zeroblob(3000000)"), ReadLimit.NONE, sink);
@@ -115,7 +121,7 @@ class ReadMemoryTest {
 
     @Test
     void largeValuesOfAllReadsShareAQuarterOfTheHeap() {
-        var values = new LargeValues(40 * MB);
+        var values = new LargeValues(new EngineConfig.Memory(40 * MB, false));
         try (var reader = Reader.open(TestEngine.config(folder), new ScriptCache(), () -> false, values)) {
             values.hold(5 * MB, 0); // another read's
             var row = "zeroblob(2000000), zeroblob(2000000)";

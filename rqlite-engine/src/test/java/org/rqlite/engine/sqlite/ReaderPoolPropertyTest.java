@@ -234,7 +234,8 @@ class ReaderPoolPropertyTest {
                 true,
                 Duration.ofMillis(50),
                 neverLong,
-                DamageCheck.NONE);
+                DamageCheck.NONE,
+                EngineConfig.Memory.wholeHeap());
         return ReaderPool.start(config, new ScriptCache(), () -> false);
     }
 

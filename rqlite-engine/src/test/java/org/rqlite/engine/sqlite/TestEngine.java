@@ -52,7 +52,8 @@ final class TestEngine implements AutoCloseable {
                 true,
                 Duration.ofMillis(50),
                 Duration.ofHours(1),
-                DamageCheck.NONE);
+                DamageCheck.NONE,
+                EngineConfig.Memory.wholeHeap());
         var opened = new TestEngine(SqliteEngine.open(config, PLAIN, 512));
         opened.engine.raise(EntryCodec.VERSION);
         return opened;
