@@ -29,6 +29,11 @@
       <groupId>org.rqlite</groupId>
       <artifactId>rqlite-server</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-jdk14</artifactId>
+      <scope>runtime</scope>
+    </dependency>
     <!-- nothing names the discovery modes: each is found as a service, and none is needed -->
     <dependency>
       <groupId>org.rqlite</groupId>
@@ -294,6 +299,7 @@
                 <argument>${project.basedir}/src/training/Training.java</argument>
                 <argument>${image.dir}</argument>
                 <argument>${project.build.directory}/training</argument>
+                <argument>${project.basedir}/src/training/plugin</argument>
               </arguments>
             </configuration>
           </execution>

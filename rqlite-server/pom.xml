@@ -61,6 +61,7 @@
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-jdk14</artifactId>
       <scope>runtime</scope>
+      <optional>true</optional> <!-- an application that embeds a node chooses its own logging -->
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>

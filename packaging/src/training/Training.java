@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -22,6 +24,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.spi.ToolProvider;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javax.net.ssl.KeyManagerFactory;
@@ -32,10 +35,12 @@ import javax.net.ssl.TrustManagerFactory;
 /// (A17).
 ///
 /// What the node in training loads, links and runs often in these seconds is what the cache holds, so it forms a cluster
-/// with the others, follows, leads, passes requests on and has them passed on to it, and the work is what clients do: single,
-/// queued and grouped writes, transactions, parameters, point and range reads at each level, errors, status pages.
-/// Run by the build as `java Training.java IMAGE SCRATCH [NODES]`. On a machine where three nodes do not get along in time it
-/// trains one node alone, and says so: a cache of that is worth more than none. Anything else amiss fails the build.
+/// with the others, follows, loses its leader, leads, passes requests on and has them passed on to it. It has users and HTTPS,
+/// and one of the others speaks TLS to it. The work is what clients do: single, queued and grouped writes, transactions,
+/// parameters, point and range reads at each level, errors, status pages.
+/// Run by the build as `java Training.java IMAGE SCRATCH PLUGIN_SOURCES [NODES]`. On a machine where three nodes do not
+/// get along in time it trains one node alone, and says so: a cache of that is worth more than none. Anything else amiss
+/// fails the build.
 public final class Training {
     // as much work on a busy machine as on a calm one, in bounded time
     private static final Duration WORK_MIN = Duration.ofSeconds(4);
@@ -44,69 +49,77 @@ public final class Training {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final int CLIENTS = 16;
     private static final int TRAINED = 0; // of the three
+    private static final int WITH_TLS = 1; // dials with it
     private static final String BESIDE = "-XX:TieredStopAtLevel=1"; // the others leave the machine to it
+    private static final String PASSWORD = "training";
+    // a method leaves a profile in the cache once the second compiler has taken it, and what runs once an entry is called
+    // too seldom for that in these seconds
+    private static final String EAGER = "-XX:Tier4InvocationThreshold=1000 -XX:Tier4MinInvocationThreshold=200"
+            + " -XX:Tier4CompileThreshold=3000 -XX:Tier3InvokeNotifyFreqLog=8 -XX:Tier2InvokeNotifyFreqLog=9";
 
-    private final HttpClient http = HttpClient.newHttpClient();
+    private final HttpClient http;
     private final AtomicLong requests = new AtomicLong();
     private final Path image;
     private final Path scratch;
     private final int[] ports = freePorts(6); // HTTP, then node-to-node
     private final Process[] nodes;
 
-    private Training(Path image, Path scratch, int size) throws IOException {
+    private Training(Path image, Path scratch, int size) throws Exception {
         this.image = image;
         this.scratch = scratch;
         this.nodes = new Process[size];
         deleteAll(scratch);
         Files.createDirectories(scratch);
+        this.http = HttpClient.newBuilder().sslContext(certificate()).version(HttpClient.Version.HTTP_1_1).build();
     }
 
     public static void main(String[] arguments) throws Exception {
         var image = Path.of(arguments[0]);
         var scratch = Path.of(arguments[1]);
-        var size = arguments.length > 2 ? Integer.parseInt(arguments[2]) : 3;
+        var plugin = Path.of(arguments[2]);
+        var size = arguments.length > 3 ? Integer.parseInt(arguments[3]) : 3;
         try {
-            new Training(image, scratch, size).run();
+            new Training(image, scratch, size).run(plugin);
         } catch (IOException | ExecutionException e) {
             if (size == 1) throw e;
             System.out.println("training of " + size + " nodes failed, training one alone: " + e);
-            new Training(image, scratch, 1).run();
+            new Training(image, scratch, 1).run(plugin);
         }
     }
 
-    /// Discovery services that the trained node asks once: their clients are most of what a node loads that uses them.
-    /// Nobody needs to be there.
-    private String rehearsal() throws IOException {
-        var nobody = "127.0.0.1:" + freePorts(1)[0];
-        var configs = scratch.resolve("discovery.properties");
-        Files.write(configs, List.of(
-                "consul-kv={\"address\": \"" + nobody + "\"}",
-                "dns={\"name\": \"localhost\"}",
-                "dns-srv={\"name\": \"localhost\", \"service\": \"rqlite-raft\"}",
-                "etcd-kv={\"endpoints\": [\"" + nobody + "\"]}"));
-        return "-Drqlite.rehearse=" + configs;
+    /// Compiles the plugin that has the trained node load the clients of all discovery modes.
+    ///
+    /// @return the options with which it is found
+    private String rehearsal(Path sources) throws IOException {
+        var plugins = scratch.resolve("plugins");
+        var status = ToolProvider.findFirst("javac").orElseThrow().run(
+                System.out, System.err, "-Xlint:all", "-Werror", "--system", image.toString(),
+                "-d", plugins.resolve("training").toString(),
+                sources.resolve("module-info.java").toString(), sources.resolve("training/Rehearsal.java").toString());
+        if (status != 0) throw new IllegalStateException("the plugin in " + sources + " does not compile");
+        return "-Drqlite.plugins=" + plugins + " -Dtraining.closed-address=127.0.0.1:" + freePorts(1)[0];
     }
 
-    private void run() throws Exception {
+    private void run(Path plugin) throws Exception {
         var cache = image.resolve("lib/rqlited.aot");
         Files.deleteIfExists(cache);
-        var tls = certificate();
+        writeUsers();
+        var training = String.join(" ", "-XX:AOTCacheOutput=" + cache, EAGER, rehearsal(plugin));
         try {
-            for (int i = 0; i < nodes.length; i++) {
-                start(i, i == TRAINED ? "-XX:AOTCacheOutput=" + cache + " " + rehearsal() : BESIDE);
-            }
+            for (int i = 0; i < nodes.length; i++) start(i, i == TRAINED ? training : BESIDE);
             await("all nodes are ready", () -> {
                 for (int i = 0; i < nodes.length; i++) if (!ready(i)) return false;
                 return true;
             });
-            shakeHands(tls);
             expect(200, post(TRAINED, "/db/execute", "[\"CREATE TABLE t (id INTEGER PRIMARY KEY, name TEXT, n REAL)\"]"));
-            work();
             if (nodes.length > 1) {
-                if (leader(TRAINED) == TRAINED) follow();
-                else lead();
+                handOver(WITH_TLS);
                 work();
+                failOver();
+            } else {
+                shakeHands();
             }
+            work();
             end(cache);
             System.out.printf("trained with %d requests, cache=%d MB%n", requests.get(), Files.size(cache) >> 20);
         } finally {
@@ -146,13 +159,26 @@ public final class Training {
         return "-----BEGIN %s-----\n%s\n-----END %1$s-----\n".formatted(kind, Base64.getMimeEncoder().encodeToString(bytes));
     }
 
-    /// TLS is a thousand classes. One handshake loads them; the work stays without, as that of most nodes is.
-    private void shakeHands(SSLContext tls) throws IOException {
-        try (var socket = tls.getSocketFactory().createSocket("127.0.0.1", ports[3 + TRAINED])) {
+    /// No other node calls a lone one, so this loads the TLS of its node-to-node port.
+    private void shakeHands() throws IOException {
+        try (var socket = http.sslContext().getSocketFactory().createSocket("127.0.0.1", ports[3 + TRAINED])) {
             socket.setSoTimeout((int) PATIENCE.toMillis());
             if (socket.getInputStream().read() < 0) throw new IOException("not let in, see " + log(TRAINED));
             socket.setSoTimeout(0); // or closing waits for the other side
         }
+    }
+
+    /// One user has a password, and anybody may do all.
+    private void writeUsers() throws Exception {
+        var command = new ProcessBuilder(image.resolve("bin/rqlited").toString(), "hash-password").start();
+        try (var input = command.outputWriter()) {
+            input.write(PASSWORD);
+        }
+        var hash = command.inputReader().readAllAsString().strip();
+        if (command.waitFor() != 0) throw new IOException("hash-password failed");
+        Files.writeString(scratch.resolve("users.json"), """
+                [{"username": "app", "password": "%s", "perms": ["all"]}, {"username": "*", "perms": ["all"]}]
+                """.formatted(hash));
     }
 
     private void end(Path cache) throws Exception {
@@ -165,21 +191,20 @@ public final class Training {
 
     private void start(int node, String options) throws IOException {
         var join = IntStream.range(3, 6).mapToObj(i -> "127.0.0.1:" + ports[i]).collect(Collectors.joining(","));
-        // the others are slower to stand for election: so the trained one leads once it shall
-        var patience = node == TRAINED ? "1s" : "3s";
+        var patience = "3s"; // the machine is busy
+        var pem = scratch.resolve("node.pem").toString();
         var command = new ArrayList<>(List.of(
                 image.resolve("bin/rqlited").toString(),
                 "-node-id", Integer.toString(node),
                 "-http-addr", "127.0.0.1:" + ports[node],
                 "-raft-addr", "127.0.0.1:" + ports[3 + node],
                 "-raft-heartbeat-timeout", patience,
-                "-raft-election-timeout", patience));
+                "-raft-election-timeout", patience,
+                "-auth", scratch.resolve("users.json").toString(),
+                "-node-cert", pem, "-node-key", pem, "-node-ca-cert", pem, "-node-verify-client",
+                "-node-tls-mode", node == WITH_TLS ? "prefer" : "allow"));
         if (nodes.length > 1) command.addAll(List.of("-bootstrap-expect", "3", "-join", join));
-        if (node == TRAINED) {
-            var pem = scratch.resolve("node.pem").toString();
-            command.addAll(List.of("-node-cert", pem, "-node-key", pem, "-node-ca-cert", pem));
-            command.addAll(List.of("-node-verify-client", "-node-tls-mode", "allow"));
-        }
+        if (node == TRAINED) command.addAll(List.of("-http-cert", pem, "-http-key", pem));
         command.add(scratch.resolve("data" + node).toString());
         var builder = new ProcessBuilder(command)
                 .redirectErrorStream(true)
@@ -188,26 +213,19 @@ public final class Training {
         nodes[node] = builder.start();
     }
 
-    /// The trained node pauses until another leads.
-    private void follow() throws Exception {
-        signal("STOP");
-        await("another node leads", () -> leader(1) > TRAINED || leader(2) > TRAINED);
-        signal("CONT");
-        await("the trained node follows", () -> leader(TRAINED) > TRAINED && ready(TRAINED));
+    private void handOver(int node) throws Exception {
+        await("node " + node + " leads", () -> {
+            if (leader(node) != node) post(TRAINED, "/leader?wait", "{\"id\": \"" + node + "\"}");
+            return leader(node) == node && leader(TRAINED) == node && ready(node);
+        });
     }
 
     /// The leader dies, and the trained node takes over.
-    private void lead() throws Exception {
-        var old = leader(TRAINED);
-        nodes[old].destroyForcibly();
-        await("the trained node leads", () -> leader(TRAINED) == TRAINED && ready(TRAINED));
-        start(old, BESIDE);
-        await("all nodes are back", () -> ready(old));
-    }
-
-    private void signal(String name) throws Exception {
-        var kill = new ProcessBuilder("sh", "-c", "kill -" + name + " " + nodes[TRAINED].pid()).start(); // a builtin
-        if (kill.waitFor() != 0) throw new IOException("cannot send " + name);
+    private void failOver() throws Exception {
+        nodes[WITH_TLS].destroyForcibly().waitFor();
+        handOver(TRAINED);
+        start(WITH_TLS, BESIDE);
+        await("all nodes are back", () -> ready(WITH_TLS));
     }
 
     private void await(String what, Callable<Boolean> condition) throws Exception {
@@ -300,10 +318,13 @@ public final class Training {
     }
 
     private URI uri(int node, String path) {
-        return URI.create("http://127.0.0.1:" + ports[node] + path);
+        return URI.create((node == TRAINED ? "https" : "http") + "://127.0.0.1:" + ports[node] + path);
     }
 
     private HttpResponse<String> send(HttpRequest.Builder request) throws IOException, InterruptedException {
+        if (requests.get() % 2 == 0) {
+            request.header("Authorization", "Basic " + Base64.getEncoder().encodeToString(("app:" + PASSWORD).getBytes(UTF_8)));
+        }
         var answer = http.send(request.timeout(PATIENCE).build(), HttpResponse.BodyHandlers.ofString());
         requests.incrementAndGet();
         return answer;

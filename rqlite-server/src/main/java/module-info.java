@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 import org.jspecify.annotations.NullMarked;
 
-/// The program: flags, wiring, signals. The only module that sees all the others; exports nothing.
+/// The program: flags, wiring, signals. The only module that sees all the others. An embedded node is
+/// assembled by it, too.
 @NullMarked
+@SuppressWarnings("module") // org.rqlite.embedded is built later
 module org.rqlite.server {
     requires java.logging;
     requires java.management;
@@ -22,6 +24,13 @@ module org.rqlite.server {
     requires org.rqlite.store;
     requires org.slf4j;
     requires static org.jspecify;
+
+    exports org.rqlite.server.flags to
+            org.rqlite.embedded;
+    exports org.rqlite.server.node to
+            org.rqlite.embedded;
+    exports org.rqlite.server.status to
+            org.rqlite.embedded;
 
     uses org.rqlite.api.disco.DiscoveryProvider;
     uses org.rqlite.api.storage.StorageProvider;

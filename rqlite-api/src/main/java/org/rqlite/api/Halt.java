@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.api;
 
-/// Ends the process, because going on could give wrong answers (A14, A21). Handed in at construction; the one way out.
+/// Ends a node, because going on could give wrong answers (A14, A21). Handed in at construction; the one way out.
 @FunctionalInterface
 public interface Halt {
-    /// Logs once and ends the process; a supervisor restarts it. Does not return in production.
+    /// Logs once and ends the node. A server ends its process, and a supervisor restarts it.
+    ///
+    /// In an embedded node this returns, and another thread closes the node. So the caller must not go on with what
+    /// has failed. Any thread may call, with any lock held, so an implementation must not wait for the node.
     ///
     /// @param reason what is broken, decides the exit code
     /// @param message what happened, with values; lower case, no full stop

@@ -81,6 +81,12 @@ public final class AutoBackups implements AutoCloseable {
         if (loop != null) loop.beginStop();
     }
 
+    /// In the place of [#beginStop()] for a node that is broken, so that [#close()] uploads nothing.
+    public void abandon() {
+        stopping = true;
+        if (loop != null) loop.abandon();
+    }
+
     /// Makes the last upload if this node led, in 9 seconds at most. After [#beginStop()], while the store is open.
     @Override
     public void close() {

@@ -90,7 +90,16 @@ final class UploadLoop {
 
     /// Begins no more uploads; to be called before leadership is handed over.
     void beginStop() {
-        owesLast = leads() || leadEnds - System.nanoTime() > 0;
+        stop(leads() || leadEnds - System.nanoTime() > 0);
+    }
+
+    /// The same without a last upload.
+    void abandon() {
+        stop(false);
+    }
+
+    private void stop(boolean withLast) {
+        owesLast = withLast;
         graceEnds = System.nanoTime() + (owesLast ? GRACE.toNanos() : 0);
         stopping = true;
         LockSupport.unpark(worker);

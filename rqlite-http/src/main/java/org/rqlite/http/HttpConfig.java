@@ -15,6 +15,7 @@ import org.rqlite.http.guard.FileLimit;
 /// @param queue how writes are queued
 /// @param shutdownGrace how long [HttpServer#close()] waits for running requests, and [HttpServer#stopQueue()]
 ///     for queued writes
+/// @param shared whether the process belongs to an application, so that nothing may be set for the whole JVM
 public record HttpConfig(
         String host,
         int port,
@@ -23,7 +24,8 @@ public record HttpConfig(
         Limits limits,
         Timeouts timeouts,
         Queue queue,
-        Duration shutdownGrace) {
+        Duration shutdownGrace,
+        boolean shared) {
     private static final Duration SHUTDOWN_GRACE = Duration.ofSeconds(5);
 
     /// Checks the bounds.
@@ -52,7 +54,8 @@ public record HttpConfig(
                 Limits.ofThisProcess(),
                 Timeouts.DEFAULT,
                 Queue.DEFAULT,
-                SHUTDOWN_GRACE);
+                SHUTDOWN_GRACE,
+                false);
     }
 
     /// The same settings with another queue.
@@ -60,7 +63,8 @@ public record HttpConfig(
     /// @param other how writes are queued
     /// @return a copy
     public HttpConfig with(Queue other) {
-        return new HttpConfig(host, port, advertisedAddress, allowOrigin, limits, timeouts, other, shutdownGrace);
+        return new HttpConfig(
+                host, port, advertisedAddress, allowOrigin, limits, timeouts, other, shutdownGrace, shared);
     }
 
     /// The same settings for pages from elsewhere.
@@ -68,7 +72,16 @@ public record HttpConfig(
     /// @param origin that browsers may let read the answers
     /// @return a copy
     public HttpConfig withAllowOrigin(String origin) {
-        return new HttpConfig(host, port, advertisedAddress, origin, limits, timeouts, queue, shutdownGrace);
+        return new HttpConfig(host, port, advertisedAddress, origin, limits, timeouts, queue, shutdownGrace, shared);
+    }
+
+    /// The same settings for a node whose process is [#shared()], and that has only a part of the heap.
+    ///
+    /// @param bytes the part of the heap that the node may plan with; 64 MB or more
+    /// @return a copy
+    public HttpConfig withMemory(long bytes) {
+        return new HttpConfig(
+                host, port, advertisedAddress, allowOrigin, Limits.of(bytes), timeouts, queue, shutdownGrace, true);
     }
 
     /// How writes are queued.
@@ -100,7 +113,8 @@ public record HttpConfig(
     /// @param memoryBytes bytes of heap that all requests under way may use together, at least four times a
     ///     body
     /// @param connectionsMax more wait in the backlog; must be well below the file descriptors of the process
-    public record Limits(long bodyBytesMax, long memoryBytes, int connectionsMax) {
+    /// @param tlsConnectionsMax the same with TLS, which takes more of the heap; the lower of the two counts
+    public record Limits(long bodyBytesMax, long memoryBytes, int connectionsMax, int tlsConnectionsMax) {
         private static final long BODY_MAX = 64L * 1024 * 1024;
         private static final long HEAP_PART = 4; // of the heap, for what clients send
         private static final long BODY_COST = 4; // a body as bytes, as text, and some more
@@ -112,17 +126,34 @@ public record HttpConfig(
                 throw new IllegalArgumentException(
                         "http memory " + memoryBytes + " too small for bodies of " + bodyBytesMax);
             }
-            if (connectionsMax < 1) {
+            if (connectionsMax < 1 || tlsConnectionsMax < 1) {
                 throw new IllegalArgumentException("http connection limit must be positive: " + connectionsMax);
             }
+        }
+
+        /// Limits with as many connections with TLS as without.
+        ///
+        /// @param bodyBytesMax as above
+        /// @param memoryBytes likewise
+        /// @param connectionsMax likewise
+        public Limits(long bodyBytesMax, long memoryBytes, int connectionsMax) {
+            this(bodyBytesMax, memoryBytes, connectionsMax, connectionsMax);
         }
 
         /// Limits that fit the heap and the file descriptors of this process.
         ///
         /// @return bodies of up to 64 MB, less on a heap below 1 GB
         public static Limits ofThisProcess() {
-            var memory = Runtime.getRuntime().maxMemory() / HEAP_PART;
-            return new Limits(Math.min(BODY_MAX, memory / BODY_COST), memory, FileLimit.connections());
+            return of(Runtime.getRuntime().maxMemory());
+        }
+
+        private static Limits of(long heapBytes) {
+            var memory = heapBytes / HEAP_PART;
+            return new Limits(
+                    Math.min(BODY_MAX, memory / BODY_COST),
+                    memory,
+                    FileLimit.connections(heapBytes),
+                    FileLimit.tlsConnections(heapBytes));
         }
     }
 

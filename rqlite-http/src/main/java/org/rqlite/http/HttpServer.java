@@ -4,9 +4,6 @@ package org.rqlite.http;
 import io.helidon.http.DirectHandler.EventType;
 import io.helidon.http.encoding.ContentEncodingContext;
 import io.helidon.http.media.MediaContext;
-import io.helidon.service.registry.GlobalServiceRegistry;
-import io.helidon.service.registry.ServiceRegistryConfig;
-import io.helidon.service.registry.ServiceRegistryManager;
 import io.helidon.webserver.WebServer;
 import io.helidon.webserver.WebServerConfig;
 import io.helidon.webserver.http.DirectHandlers;
@@ -18,10 +15,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Optional;
 import java.util.SortedMap;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.rqlite.api.DiagnosticSource;
 import org.rqlite.api.Halt;
@@ -29,9 +23,9 @@ import org.rqlite.api.Services;
 import org.rqlite.api.disco.HostPort;
 import org.rqlite.api.metrics.Metrics;
 import org.rqlite.http.guard.Deadlines;
-import org.rqlite.http.guard.FileLimit;
 import org.rqlite.http.guard.Guard;
 import org.rqlite.http.guard.GuardedSocketOptions;
+import org.rqlite.http.guard.IdleTimer;
 import org.rqlite.http.guard.ListenerWatch;
 import org.rqlite.http.guard.MemoryBudget;
 import org.rqlite.http.queue.QueueBounds;
@@ -52,22 +46,14 @@ public final class HttpServer implements AutoCloseable {
     private final ListenerWatch watch;
     private final WriteQueue queue;
     private final InetSocketAddress address;
-    private final LongSupplier answered;
-    private final AtomicReference<Optional<WarmUp>> warmUp = new AtomicReference<>(Optional.empty());
 
     private HttpServer(
-            WebServer server,
-            Guard guard,
-            ListenerWatch watch,
-            WriteQueue queue,
-            InetSocketAddress address,
-            LongSupplier answered) {
+            WebServer server, Guard guard, ListenerWatch watch, WriteQueue queue, InetSocketAddress address) {
         this.server = server;
         this.guard = guard;
         this.watch = watch;
         this.queue = queue;
         this.address = address;
-        this.answered = answered;
     }
 
     /// What the server speaks for.
@@ -75,7 +61,7 @@ public final class HttpServer implements AutoCloseable {
     /// @param services what the node does for its clients, asked for at each use
     /// @param status parts that report about themselves, by their name in `/status`
     /// @param version of this build, for the header of every answer
-    /// @param halt ends the process if the listener ends or memory does
+    /// @param halt is told if the listener or a thread of the server ends, or memory does
     /// @param start of this process; the numbers of queued writes begin there
     /// @param metrics of the node; the server adds its own
     /// @param variables what `/debug/vars` shows besides, by name
@@ -100,15 +86,22 @@ public final class HttpServer implements AutoCloseable {
                 ? new InetSocketAddress(config.port())
                 : new InetSocketAddress(config.host(), config.port());
         var bound = bindable(wanted);
+        if (config.shared()) HelidonGlobals.leaveAlone();
+        else HelidonGlobals.own();
+        return serve(config, parts, security, bound);
+    }
+
+    private static HttpServer serve(HttpConfig config, Parts parts, ApiSecurity security, InetSocketAddress bound) {
         var timeouts = config.timeouts();
         var connectionsMax = connectionsMax(config, security);
         var guard = Guard.start(
                 new Deadlines(timeouts.head(), timeouts.stall(), timeouts.body(), timeouts.write(), timeouts.idle()),
                 connectionsMax);
         var headers = new CommonHeaders(parts.version(), config.allowOrigin(), security.authorizer());
-        withoutDiscovery();
         var database = new CurrentDatabase(parts.services());
         var queue = WriteQueue.start(bounds(config), database, unixNanos(parts.start()), parts.metrics());
+        guard.whenDead(halting(parts.halt()));
+        queue.whenDead(halting(parts.halt()));
         var node = new Node(
                 database,
                 parts.services(),
@@ -138,13 +131,14 @@ public final class HttpServer implements AutoCloseable {
             guard.close();
             throw new UncheckedIOException(new IOException("cannot listen address=" + bound));
         }
+        if (config.shared()) guard.idleTimer().end(reachable(bound));
         var watch = ListenerWatch.start(reachable(bound), WATCH_PERIOD, parts.halt());
-        return new HttpServer(server, guard, watch, queue, bound, front::answered);
+        return new HttpServer(server, guard, watch, queue, bound);
     }
 
     private static int connectionsMax(HttpConfig config, ApiSecurity security) {
         var most = config.limits().connectionsMax();
-        return security.tls().isPresent() ? Math.min(most, FileLimit.tlsConnections()) : most;
+        return security.tls().isPresent() ? Math.min(most, config.limits().tlsConnectionsMax()) : most;
     }
 
     // from within this process
@@ -170,16 +164,9 @@ public final class HttpServer implements AutoCloseable {
         return Duration.between(Instant.EPOCH, time).toNanos();
     }
 
-    /// All parts are named below: looking for others, and reading what Helidon's say of themselves, costs a tenth of a
-    /// second of each start.
-    private static void withoutDiscovery() {
-        System.setProperty("io.helidon.metadata.mode", "none");
-        if (GlobalServiceRegistry.configured()) return;
-        var nothing = ServiceRegistryConfig.builder()
-                .discoverServices(false)
-                .discoverServicesFromServiceLoader(false)
-                .build();
-        GlobalServiceRegistry.registry(ServiceRegistryManager.create(nothing).registry());
+    private static Thread.UncaughtExceptionHandler halting(Halt halt) {
+        return (thread, thrown) ->
+                halt.halt(Halt.Reason.DEFECT, "thread " + thread.getName() + " ended by an exception", thrown);
     }
 
     // Helidon logs a failed bind and says no more; so try first, which also picks the port if any will do
@@ -201,6 +188,7 @@ public final class HttpServer implements AutoCloseable {
         for (var type : EventType.values()) direct.addHandler(type, early);
         return WebServer.builder()
                 .bindAddress(bound)
+                .serviceRegistry(HelidonGlobals.noServices())
                 .featuresDiscoverServices(false)
                 .protocolsDiscoverServices(false)
                 .mediaContext(MediaContext.builder()
@@ -211,7 +199,7 @@ public final class HttpServer implements AutoCloseable {
                         .build())
                 .directHandlers(direct.build())
                 .idleConnectionTimeout(NEVER)
-                .idleConnectionPeriod(NEVER)
+                .idleConnectionPeriod(config.shared() ? IdleTimer.PERIOD : NEVER)
                 .shutdownGracePeriod(config.shutdownGrace())
                 .shutdownHook(false);
     }
@@ -232,11 +220,6 @@ public final class HttpServer implements AutoCloseable {
         return address;
     }
 
-    /// Has what serves clients compiled before many come, see [WarmUp]: for a node that is in its cluster, once.
-    public void warmUp() {
-        warmUp.set(Optional.of(WarmUp.start(reachable(address), answered, WarmUp.Pace.USUAL)));
-    }
-
     /// Takes no more queued writes, and writes those that are queued, for at most the grace; all else is served on.
     /// For a node to do before it can no longer write. May be called twice.
     public void stopQueue() {
@@ -247,7 +230,6 @@ public final class HttpServer implements AutoCloseable {
     @Override
     public void close() {
         stopQueue();
-        warmUp.get().ifPresent(WarmUp::close);
         watch.close();
         guard.endSilent();
         server.stop();

@@ -11,6 +11,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class HttpConfigTest {
     @Test
+    void derivesItsLimitsFromThePartOfTheHeapThatItIsGiven() {
+        var limits = HttpConfig.of("localhost", 0, "").withMemory(64 << 20).limits();
+
+        assertThat(limits).isEqualTo(new HttpConfig.Limits(4 << 20, 16 << 20, 512, 204));
+    }
+
+    @Test
     void hasDefaultsThatFitTheProcess() {
         var config = HttpConfig.of("localhost", 4001, "example:4001");
         var heap = Runtime.getRuntime().maxMemory();
@@ -29,7 +36,8 @@ class HttpConfigTest {
                                 Duration.ofSeconds(30),
                                 Duration.ofMinutes(5)),
                         new HttpConfig.Queue(1024, 128, Duration.ofMillis(50), false),
-                        Duration.ofSeconds(5)));
+                        Duration.ofSeconds(5),
+                        false));
         assertThat(config.limits().memoryBytes()).isEqualTo(heap / 4);
         assertThat(config.limits().bodyBytesMax()).isEqualTo(Math.min(64L * 1024 * 1024, heap / 16));
         assertThat(config.limits().connectionsMax()).isBetween(16, 20_000);
@@ -43,16 +51,18 @@ class HttpConfigTest {
                 second, second.multipliedBy(2), second.multipliedBy(3), second.multipliedBy(4), second.multipliedBy(5));
 
         var queue = new HttpConfig.Queue(1, 2, second, true);
-        var config = new HttpConfig("", 0, "", "*", limits, timeouts, queue, Duration.ZERO);
+        var config = new HttpConfig("", 0, "", "*", limits, timeouts, queue, Duration.ZERO, false);
 
         assertThat(config.limits()).isEqualTo(limits);
         assertThat(config.timeouts()).isEqualTo(timeouts);
         assertThat(config.queue()).isEqualTo(queue);
         assertThat(config.shutdownGrace()).isZero();
         assertThat(config.with(HttpConfig.Queue.DEFAULT))
-                .isEqualTo(new HttpConfig("", 0, "", "*", limits, timeouts, HttpConfig.Queue.DEFAULT, Duration.ZERO));
+                .isEqualTo(new HttpConfig(
+                        "", 0, "", "*", limits, timeouts, HttpConfig.Queue.DEFAULT, Duration.ZERO, false));
         assertThat(config.withAllowOrigin("https://a.example"))
-                .isEqualTo(new HttpConfig("", 0, "", "https://a.example", limits, timeouts, queue, Duration.ZERO));
+                .isEqualTo(
+                        new HttpConfig("", 0, "", "https://a.example", limits, timeouts, queue, Duration.ZERO, false));
     }
 
     @ParameterizedTest
@@ -66,7 +76,15 @@ class HttpConfigTest {
         var config = HttpConfig.of("", 0, "");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new HttpConfig(
-                        "", 0, "", "", config.limits(), config.timeouts(), config.queue(), Duration.ofSeconds(-1)));
+                        "",
+                        0,
+                        "",
+                        "",
+                        config.limits(),
+                        config.timeouts(),
+                        config.queue(),
+                        Duration.ofSeconds(-1),
+                        false));
     }
 
     @ParameterizedTest

@@ -100,15 +100,6 @@ class LifecycleTest {
         }
     }
 
-    @Tag("alone")
-    @Test
-    void stopsAtOnceWhileItWarmsUp() throws IOException {
-        var node = TestNode.start();
-        node.warmUp();
-
-        assertThat(Elapsed.of(node::close)).isLessThan(Duration.ofSeconds(5));
-    }
-
     @Test
     void letsSurplusConnectionsWait() throws Exception {
         var config = TestNode.with(TestNode.config(), new HttpConfig.Limits(4096, 1024 * 1024, 2));

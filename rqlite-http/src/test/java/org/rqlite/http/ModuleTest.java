@@ -18,7 +18,7 @@ class ModuleTest {
     void exportsItsEntranceOnly() {
         assertThat(module.getDescriptor().exports())
                 .extracting(ModuleDescriptor.Exports::toString)
-                .containsExactly("org.rqlite.http");
+                .containsExactlyInAnyOrder("org.rqlite.http", "org.rqlite.http.result to [org.rqlite.embedded]");
     }
 
     @Test

@@ -154,7 +154,8 @@ public final class TestNode implements AutoCloseable {
                 limits,
                 config.timeouts(),
                 config.queue(),
-                config.shutdownGrace());
+                config.shutdownGrace(),
+                false);
     }
 
     /// The same settings with other timeouts.
@@ -167,12 +168,8 @@ public final class TestNode implements AutoCloseable {
                 config.limits(),
                 timeouts,
                 config.queue(),
-                config.shutdownGrace());
-    }
-
-    /// As when it has got into its cluster.
-    public void warmUp() {
-        server.warmUp();
+                config.shutdownGrace(),
+                false);
     }
 
     /// As when its process is told to stop.

@@ -107,7 +107,7 @@ class ArchiveIT {
         var command = Distribution.command(
                 scratch, image.launcher(), "-http-addr", http, "-raft-addr", "127.0.0.1:" + Ports.free(), "data");
         // AOTMode ends the JVM unless the cache is used; the rest saves the emulator's time
-        command.environment().put("RQLITED_JAVA_OPTS", "-XX:AOTMode=on -XX:TieredStopAtLevel=1 -Drqlite.warm-up=false");
+        command.environment().put("RQLITED_JAVA_OPTS", "-XX:AOTMode=on -XX:TieredStopAtLevel=1");
 
         serves(command, http);
     }

@@ -5,19 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.regex.Pattern;
-import org.junit.jupiter.api.Tag;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.rqlite.testkit.Eventually;
 
-/// What a start must not spend its time on, and what a node does with the time after it.
+/// What a start must not spend its time on.
 class StartIT {
-    private static final Duration WARM_MAX = Duration.ofSeconds(60);
-    private static final Pattern REQUESTS =
-            Pattern.compile("rqlite_http_requests_total\\{endpoint=\"request\"} (\\d+)");
-
     @TempDir
     Path temp;
 
@@ -37,23 +30,21 @@ class StartIT {
         }
     }
 
-    /// So that a follower serves at full speed when it comes to lead, or is asked for the first time.
-    @Tag("full")
     @Test
-    void aNodeWarmsUpOnceItsStartIsOver() throws Exception {
-        try (var node = new TestNode(temp.resolve("data")).start("-Drqlite.warm-up=true")) {
-            var index = node.client().body("/status?key=store.fsm_index");
+    void theCacheHoldsWhatNodesWithOtherFlagsLoadA17() throws Exception {
+        var log = temp.resolve("loaded.txt");
 
-            Eventually.await(
-                    WARM_MAX,
-                    node::log,
-                    () -> REQUESTS.matcher(node.client().body("/metrics"))
-                            .results()
-                            .anyMatch(found -> Integer.parseInt(found.group(1)) > 100));
+        try (var _ = new TestNode(temp.resolve("data")).start("-Xlog:class+load=info:file=" + log)) {
+            var loaded = Files.readString(log);
 
-            assertThat(node.client().body("/status?key=store.fsm_index"))
-                    .as("nothing was written")
-                    .isEqualTo(index);
+            assertThat(List.of(
+                            "io.vertx.ext.consul.SessionOptions",
+                            "io.etcd.jetcd.impl.KVImpl",
+                            "org.xbill.DNS.Message",
+                            "org.rqlite.http.guard.TlsHandshake",
+                            "sun.security.ssl.SSLEngineImpl",
+                            "org.rqlite.security.CredentialsFile"))
+                    .allMatch(name -> loaded.contains(name + " source: shared objects file"));
         }
     }
 }

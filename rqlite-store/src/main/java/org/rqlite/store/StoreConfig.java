@@ -20,6 +20,7 @@ import java.util.Optional;
 /// @param verifyInterval between two comparisons of all members' databases while this node leads; zero for none
 /// @param slowThreshold a request that takes longer is logged; zero for none
 /// @param transactions how long their clients may be silent
+/// @param host the process in which the node runs
 public record StoreConfig(
         Path dataFolder,
         Identity identity,
@@ -32,7 +33,8 @@ public record StoreConfig(
         Sqlite sqlite,
         Duration verifyInterval,
         Duration slowThreshold,
-        Transactions transactions) {
+        Transactions transactions,
+        Host host) {
     private static final Duration VERIFY_INTERVAL = Duration.ofDays(1);
     private static final Duration SLOW_THRESHOLD = Duration.ofSeconds(1);
 
@@ -62,7 +64,8 @@ public record StoreConfig(
                 Sqlite.DEFAULT,
                 VERIFY_INTERVAL,
                 SLOW_THRESHOLD,
-                Transactions.DEFAULT);
+                Transactions.DEFAULT,
+                Host.ownProcess());
     }
 
     /// The same store with another way into a cluster.
@@ -82,7 +85,54 @@ public record StoreConfig(
                 sqlite,
                 verifyInterval,
                 slowThreshold,
-                transactions);
+                transactions,
+                host);
+    }
+
+    /// The same store in another kind of process.
+    ///
+    /// @param other in place of [#host()]
+    /// @return a changed copy
+    public StoreConfig with(Host other) {
+        return new StoreConfig(
+                dataFolder,
+                identity,
+                addresses,
+                foreignKeys,
+                forming,
+                ending,
+                raft,
+                snapshots,
+                sqlite,
+                verifyInterval,
+                slowThreshold,
+                transactions,
+                other);
+    }
+
+    /// The process in which the node runs.
+    ///
+    /// @param memoryBytes the part of the Java heap from which the node derives its limits; at least
+    ///     [#MEMORY_BYTES_MIN] if the process is shared
+    /// @param shared whether the process belongs to an application. SQLite has one folder for the temporary
+    ///     files of a process, and the node then leaves it as it is.
+    public record Host(long memoryBytes, boolean shared) {
+        /// The least memory of an embedded node, 64 MB.
+        public static final long MEMORY_BYTES_MIN = 64L << 20;
+
+        /// Checks the bounds.
+        public Host {
+            // a heap of 64 MB reports a little less, so a process of its own is taken as it is
+            if (memoryBytes < (shared ? MEMORY_BYTES_MIN : 1))
+                throw new IllegalArgumentException("memory must be at least 64 MB: " + memoryBytes + " bytes");
+        }
+
+        /// A process that runs nothing but the node.
+        ///
+        /// @return with the whole heap
+        public static Host ownProcess() {
+            return new Host(Runtime.getRuntime().maxMemory(), false);
+        }
     }
 
     /// Who the node is.
@@ -110,13 +160,41 @@ public record StoreConfig(
     /// Where the node listens for other nodes, and where others find it.
     ///
     /// @param bindHost host name or address to listen on
-    /// @param bindPort 1..65535
+    /// @param bindPort 1..65535; 0 for a node that is [#alone]
     /// @param raftAddress advertised, `host:port`
-    /// @param apiUrl advertised base URL of the HTTP API, `http://host:port`
+    /// @param apiUrl advertised base URL of the HTTP API, `http://host:port`; empty if the node has none
     public record Addresses(String bindHost, int bindPort, String raftAddress, String apiUrl) {
+        /// What a node that is alone advertises: `localhost:0`, where nothing can listen.
+        public static final String NOWHERE = "localhost:0";
+
         /// Checks the port.
         public Addresses {
-            if (bindPort < 1 || bindPort > 65_535) throw new IllegalArgumentException("no port: " + bindPort);
+            if (raftAddress.equals(NOWHERE) ? bindPort != 0 : bindPort < 1 || bindPort > 65_535)
+                throw new IllegalArgumentException("no port: " + bindPort);
+        }
+
+        /// A node that has no node-to-node port, so that no other node can reach or join it. It advertises
+        /// [#NOWHERE]. Its data directory can be opened with an address later. A directory whose cluster has
+        /// other members cannot be opened alone.
+        ///
+        /// @param apiUrl as above
+        /// @return the addresses
+        public static Addresses alone(String apiUrl) {
+            return new Addresses("", 0, NOWHERE, apiUrl);
+        }
+
+        /// The id of a new node that is given none.
+        ///
+        /// @return its advertised address; `local` if it is alone
+        public String defaultId() {
+            return isAlone() ? "local" : raftAddress;
+        }
+
+        /// Whether the node has no node-to-node port.
+        ///
+        /// @return true for the result of [#alone]
+        public boolean isAlone() {
+            return bindPort == 0;
         }
     }
 

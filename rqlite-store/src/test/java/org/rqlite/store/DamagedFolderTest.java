@@ -124,7 +124,7 @@ class DamagedFolderTest {
         rot(file);
         Files.setLastModifiedTime(file, Files.getLastModifiedTime(data.resolve("db/CLEAN"))); // as if by itself
 
-        var node = TestNode.started(data);
+        var node = new TestNode(data).open();
         Eventually.await(() -> !node.halts.isEmpty());
 
         assertThat(node.halts.getFirst()).startsWith("CORRUPT " + file + " fails its checksum");

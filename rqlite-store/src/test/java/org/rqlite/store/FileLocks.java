@@ -7,11 +7,11 @@ import java.nio.file.Path;
 import java.util.List;
 
 /// The POSIX locks that this process holds, as Linux tells them.
-final class FileLocks {
+public final class FileLocks {
     private FileLocks() {}
 
     /// What locks of this process are on a file; none is left once any descriptor of it was closed.
-    static List<String> on(Path file) throws IOException {
+    public static List<String> on(Path file) throws IOException {
         var inode = ":" + Files.getAttribute(file, "unix:ino") + " ";
         var process = " " + ProcessHandle.current().pid() + " ";
         return Files.readAllLines(Path.of("/proc/locks")).stream()

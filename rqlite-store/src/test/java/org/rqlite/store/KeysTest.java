@@ -92,6 +92,7 @@ class KeysTest {
 
             try {
                 StoreCluster.eventually(() -> assertThat(done).hasValueGreaterThan(50));
+                cluster.isolate(old); // as a kill does; a crash in this JVM goes on sending heartbeats for a second
                 old.crash();
                 cluster.awaitLeaderOtherThan(old);
             } finally {

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
@@ -26,6 +27,7 @@ final class Link implements AutoCloseable {
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
+    private final AtomicInteger connections = new AtomicInteger();
     private volatile long delayNanos;
     private volatile Duration handshake = Duration.ZERO;
     private boolean cut; // guarded by lock
@@ -51,6 +53,11 @@ final class Link implements AutoCloseable {
         return "127.0.0.1:" + door.getLocalPort();
     }
 
+    /// How many connections were made so far.
+    int connections() {
+        return connections.get();
+    }
+
     boolean isCut() {
         lock.lock();
         try {
@@ -62,6 +69,11 @@ final class Link implements AutoCloseable {
 
     void cut() {
         set(true);
+    }
+
+    /// Breaks the connections that stand, as a proxy does that restarts; new ones are taken.
+    void reset() {
+        sockets.forEach(Link::close);
     }
 
     /// Bytes on the way arrive.
@@ -106,6 +118,7 @@ final class Link implements AutoCloseable {
         while (true) {
             try {
                 var from = door.accept();
+                connections.incrementAndGet();
                 sockets.add(from);
                 Thread.ofVirtual().start(() -> lead(from));
             } catch (IOException _) {

@@ -107,6 +107,16 @@ final class RaftCluster implements AutoCloseable {
         around(member).forEach(Link::cut);
     }
 
+    /// Resets all connections from and to a node and refuses new ones, as when its process has died.
+    void sever(RaftMember member) {
+        around(member).forEach(Link::close);
+    }
+
+    /// The way of the connections that one node opens to another.
+    Link link(RaftMember from, RaftMember to) {
+        return link(from.id, to.id);
+    }
+
     /// From now on a round trip between two nodes takes so long.
     void slow(Duration roundTrip) {
         allLinks().forEach(link -> link.delay(roundTrip.dividedBy(2)));

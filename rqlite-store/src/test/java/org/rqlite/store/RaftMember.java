@@ -187,7 +187,8 @@ final class RaftMember {
                 "127.0.0.1",
                 port,
                 cluster.times,
-                new StoreConfig.Snapshots(Duration.ofSeconds(1), cluster.snapshotEntries, 1 << 30));
+                new StoreConfig.Snapshots(Duration.ofSeconds(1), cluster.snapshotEntries, 1 << 30),
+                1L << 30);
     }
 
     private static Applied recover(DatabaseFolder folder, LogFolder log) throws IOException {

@@ -108,7 +108,7 @@ class RunawayWriteTest {
     @Test
     void aLongReadAtLevelStrongSeesAllWritesAndHoldsNoneUp() {
         node.execute("INSERT INTO t VALUES(400000)");
-        var endless = Thread.ofPlatform().start(() -> node.query(ConsistencyLevel.STRONG, COUNT.formatted("")));
+        var endless = Thread.ofVirtual().start(() -> node.query(ConsistencyLevel.STRONG, COUNT.formatted("")));
         Eventually.await(() -> isIn("sqlite-reader", "Reader"));
 
         assertThat(node.query(ConsistencyLevel.STRONG, COUNT.formatted("WHERE x < (SELECT max(x) FROM t)")))

@@ -14,6 +14,7 @@ final class TestConfig {
     private StoreConfig.Snapshots snapshots = StoreConfig.Snapshots.DEFAULT;
     private StoreConfig.Sqlite sqlite = StoreConfig.Sqlite.DEFAULT;
     private StoreConfig.Transactions transactions = StoreConfig.Transactions.DEFAULT;
+    private StoreConfig.Host host = StoreConfig.Host.ownProcess();
     private boolean foreignKeys;
 
     TestConfig(Path folder, StoreConfig.Addresses addresses) {
@@ -61,6 +62,11 @@ final class TestConfig {
         return this;
     }
 
+    TestConfig with(StoreConfig.Host other) {
+        host = other;
+        return this;
+    }
+
     TestConfig withForeignKeys(boolean on) {
         foreignKeys = on;
         return this;
@@ -79,6 +85,7 @@ final class TestConfig {
                 sqlite,
                 defaults.verifyInterval(),
                 defaults.slowThreshold(),
-                transactions);
+                transactions,
+                host);
     }
 }

@@ -36,7 +36,8 @@ final class LeaderKey {
         var before = key.written();
         var outcome = key.keep(LeaderEntry.of(self), () -> formation.verifyLeadership(VERIFY_MAX));
         if (!key.written().equals(before)) {
-            LOG.log(Level.INFO, "updated Leader API address to " + self.apiUrl() + " due to leadership change");
+            var address = self.apiUrl().isEmpty() ? "none" : self.apiUrl();
+            LOG.log(Level.INFO, "updated Leader API address to " + address + " due to leadership change");
         }
         return outcome instanceof CheckAndSet.Unknown(var reason) ? Optional.of(reason) : Optional.empty();
     }

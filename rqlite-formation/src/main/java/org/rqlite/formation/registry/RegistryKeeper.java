@@ -108,6 +108,7 @@ public final class RegistryKeeper implements AutoCloseable {
             case Action.Restore(var expected, var reason) -> restore(inside, expected, reason);
             case Action.Stop(var reason) -> {
                 halt.halt(Halt.Reason.OTHER_CLUSTER, reason, new IOException(reason));
+                closed.countDown(); // in an embedded node the halt returns
                 yield Optional.of(reason);
             }
             case Action.Claim _, Action.Declare _, Action.Found _, Action.Join _, Action.Settle _, Action.Await _ ->

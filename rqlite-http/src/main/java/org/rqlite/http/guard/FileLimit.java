@@ -17,17 +17,19 @@ public final class FileLimit {
 
     /// How many connections with TLS the heap can hold.
     ///
-    /// @return may be more than [#connections()]
-    public static int tlsConnections() {
-        var byHeap = Runtime.getRuntime().maxMemory() / 2 / (HEAP_PER_CONNECTION + HEAP_PER_TLS);
+    /// @param heapBytes the part of the heap that the node may plan with
+    /// @return may be more than [#connections]
+    public static int tlsConnections(long heapBytes) {
+        var byHeap = heapBytes / 2 / (HEAP_PER_CONNECTION + HEAP_PER_TLS);
         return Math.clamp(byHeap, CONNECTIONS_MIN, CONNECTIONS_MAX);
     }
 
     /// A safe number of connections for this process.
     ///
+    /// @param heapBytes the part of the heap that the node may plan with
     /// @return half of the file descriptors that it may open, less if the heap is small
-    public static int connections() {
-        var byHeap = Runtime.getRuntime().maxMemory() / 2 / HEAP_PER_CONNECTION;
+    public static int connections(long heapBytes) {
+        var byHeap = heapBytes / 2 / HEAP_PER_CONNECTION;
         var byFiles = filesMax() / 2;
         return Math.clamp(Math.min(byHeap, byFiles), CONNECTIONS_MIN, CONNECTIONS_MAX);
     }

@@ -38,6 +38,7 @@ public final class Guard implements Http1ConnectionListener, AutoCloseable {
     private final Map<Thread, ClientConnection> speaking = new ConcurrentHashMap<>();
     private final Map<SocketChannel, SharedConnection> shared = new ConcurrentHashMap<>();
     private final Map<Thread, ClientStream> streams = new ConcurrentHashMap<>();
+    private final IdleTimer idleTimer = new IdleTimer();
     private final Thread watch;
     private long toldNanos; // of the crowd, the watch's thread only
     private volatile boolean closed;
@@ -57,6 +58,20 @@ public final class Guard implements Http1ConnectionListener, AutoCloseable {
         var guard = new Guard(deadlines, connectionsMax);
         guard.watch.start();
         return guard;
+    }
+
+    /// Says who is told if the guard's thread dies.
+    ///
+    /// @param handler ends the node
+    public void whenDead(Thread.UncaughtExceptionHandler handler) {
+        watch.setUncaughtExceptionHandler(handler);
+    }
+
+    /// The timer of Helidon that the guard replaces.
+    ///
+    /// @return the same at each call
+    public IdleTimer idleTimer() {
+        return idleTimer;
     }
 
     /// The number of connections that were open at the last look.

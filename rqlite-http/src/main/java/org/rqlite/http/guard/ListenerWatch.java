@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import org.rqlite.api.Halt;
 
-/// Ends the process when nobody listens on its port any more: Helidon's listener can end by itself, silently (A14).
+/// Ends the node when nobody listens on its port any more: Helidon's listener can end by itself, silently (A14).
 public final class ListenerWatch implements AutoCloseable {
     private static final int REFUSALS_MAX = 3;
 

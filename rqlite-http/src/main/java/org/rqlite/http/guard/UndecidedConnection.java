@@ -93,7 +93,7 @@ final class UndecidedConnection implements ServerConnection, InterruptableTask<V
 
     @Override
     public Duration idleTime() {
-        return decided.map(ServerConnection::idleTime).orElse(Duration.ZERO); // the guard sees to it
+        throw protocols.guard().idleTimer().stop(); // only that timer asks
     }
 
     @Override

@@ -48,6 +48,13 @@ public final class WriteQueue implements AutoCloseable {
         return queue;
     }
 
+    /// Says who is told if the queue's thread dies.
+    ///
+    /// @param handler ends the node
+    public void whenDead(Thread.UncaughtExceptionHandler handler) {
+        worker.setUncaughtExceptionHandler(handler);
+    }
+
     /// Queues a write. Waits for room until the deadline.
     ///
     /// @param work what to write
@@ -71,12 +78,20 @@ public final class WriteQueue implements AutoCloseable {
     // the thread's top frame
     private void work() {
         try {
-            for (var batch = writes.take(); !batch.isEmpty(); batch = writes.take()) write(batch);
+            while (writeNext()) {}
         } catch (InterruptedException _) { // told to stop
         }
         var rest = writes.rest();
         if (!rest.isEmpty()) delivery.settle(rest, STOPPED);
         writes.through(rest);
+    }
+
+    /// A method of its own, so that no variable keeps the last batch alive while the thread waits.
+    private boolean writeNext() throws InterruptedException {
+        var batch = writes.take();
+        if (batch.isEmpty()) return false;
+        write(batch);
+        return true;
     }
 
     private void write(List<QueuedWrite> batch) {

@@ -41,6 +41,8 @@ public enum ErrorCode {
     /// It needs too much memory or disk space.
     TOO_LARGE(413);
 
+    private static final int FOREIGN_KEY_CODE = 787;
+
     private final int status;
 
     ErrorCode(int status) {
@@ -70,6 +72,14 @@ public enum ErrorCode {
             case TransactionFailedException _ -> FAILED;
             case RequestTooLargeException _ -> TOO_LARGE;
         };
+    }
+
+    /// SQLite's extended code of a fault, which only a commit that fails on a deferred foreign key has.
+    ///
+    /// @param fault any
+    /// @return 0 if it has none
+    public static int sqliteCode(DatabaseException fault) {
+        return "FOREIGN KEY constraint failed".equals(fault.getMessage()) ? FOREIGN_KEY_CODE : 0;
     }
 
     /// The HTTP status.

@@ -19,8 +19,6 @@ import org.rqlite.http.json.JsonWriter;
 /// An error may follow what has left already, so the answer is always whole JSON.
 public final class ExactWriter implements AnswerWriter {
     private static final double NANOS_PER_SECOND = 1e9;
-    private static final String FOREIGN_KEY = "FOREIGN KEY constraint failed";
-    private static final int FOREIGN_KEY_CODE = 787;
 
     private final JsonWriter json;
     private final boolean timings;
@@ -196,7 +194,7 @@ public final class ExactWriter implements AnswerWriter {
         var message = String.valueOf(fault.getMessage());
         member("error", message);
         member("code", ErrorCode.of(fault).text());
-        if (message.equals(FOREIGN_KEY)) member("sqlite_code", FOREIGN_KEY_CODE);
+        if (ErrorCode.sqliteCode(fault) != 0) member("sqlite_code", ErrorCode.sqliteCode(fault));
         if (call != null && !call.action().begins()) open(ErrorCode.of(fault).leavesTransactionOpen());
         whereabouts(
                 fault instanceof RefusedException refusal ? refusal.expiredAt().orElse(0) : 0);

@@ -66,11 +66,6 @@ public final class Front implements Filter, ErrorHandler<Throwable> {
         this.ids = RandomGenerator.of("L64X128MixRandom");
     }
 
-    /// How many requests were answered, whatever the status.
-    public long answered() {
-        return counters.answered();
-    }
-
     @Override
     public void filter(FilterChain chain, RoutingRequest request, RoutingResponse response) {
         var begun = System.nanoTime();

@@ -70,11 +70,6 @@ final class HttpCounters {
         answers.get(Math.clamp(status / PER_KIND, 1, KINDS_OF_STATUS) - 1).increment();
     }
 
-    /// How many answers there were, whatever their status.
-    long answered() {
-        return answers.stream().mapToLong(Counter::value).sum();
-    }
-
     void leaderNotFound() {
         leaderNotFound.increment();
     }

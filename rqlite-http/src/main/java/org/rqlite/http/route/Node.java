@@ -19,7 +19,7 @@ import org.rqlite.security.ApiSecurity;
 /// @param services what the node does for its clients, asked for at each use
 /// @param queue takes writes that are to be done later
 /// @param status parts that report about themselves, by their name in `/status`
-/// @param halt ends the process when it is out of memory
+/// @param halt is told when the node is out of memory
 /// @param metrics what is counted
 /// @param variables what `/debug/vars` shows besides, by name
 /// @param security who is let in

@@ -43,12 +43,12 @@ final class Redirects {
         var leader = services.get().cluster().awaitLeader(exchange.parameters().timeout());
         var self = services.get().cluster().self();
         if (leader.filter(peer -> peer.id().equals(self.id())).isPresent()) return false;
-        var api = leader.map(peer -> peer.apiUrl()).orElse("");
-        if (api.isEmpty()) {
+        if (leader.isEmpty()) {
             counters.leaderNotFound();
             throw RequestFault.ofServer("leader not found");
         }
-        if (api.contains(LINK_LOCAL)) return false;
+        var api = leader.get().apiUrl(); // an embedded node may have none: the request is then passed on
+        if (api.isEmpty() || api.contains(LINK_LOCAL)) return false;
         exchange.header(location(api, exchange.target()));
         exchange.empty(Status.MOVED_PERMANENTLY_301);
         return true;

@@ -94,14 +94,19 @@ class RedirectsTest {
 
     @Test
     void withoutALeaderItSaysSo() throws IOException {
-        for (var leader : List.of(Optional.<Peer>empty(), Optional.of(new Peer("2", "", "leader:5002", true)))) {
-            node.leader.set(leader);
+        node.leader.set(Optional.empty());
 
-            var answer = post("/db/execute?redirect", "[\"S\"]");
+        var answer = post("/db/execute?redirect", "[\"S\"]");
 
-            assertThat(answer.status()).isEqualTo(500);
-            assertThat(answer.body()).isEqualTo("leader not found\n");
-        }
+        assertThat(answer.status()).isEqualTo(500);
+        assertThat(answer.body()).isEqualTo("leader not found\n");
+    }
+
+    @Test
+    void aRequestForALeaderWithoutAnApiIsPassedOn() throws IOException {
+        node.leader.set(Optional.of(new Peer("2", "", "leader:5002", true)));
+
+        assertThat(post("/db/execute?redirect", "[\"S\"]").status()).isEqualTo(200);
     }
 
     @Test

@@ -85,7 +85,8 @@ final class LocalNode implements AutoCloseable {
                 plain.sqlite(),
                 plain.verifyInterval(),
                 plain.slowThreshold(),
-                plain.transactions());
+                plain.transactions(),
+                StoreConfig.Host.ownProcess());
         var metrics = new Metrics();
         var variables = new TreeMap<String, DiagnosticSource>(
                 Map.of("cmdline", () -> new Diagnostic.Items(List.of(Diagnostic.of("rqlited")))));

@@ -23,6 +23,7 @@ import org.rqlite.server.flags.Remarks;
 import org.rqlite.server.flags.Usage;
 import org.rqlite.server.flags.Validation;
 import org.rqlite.server.logging.Logging;
+import org.rqlite.server.node.Hosting;
 import org.rqlite.server.node.Node;
 import org.rqlite.server.node.Plugins;
 import org.rqlite.server.node.ServerConfig;
@@ -30,7 +31,6 @@ import org.rqlite.server.node.StartException;
 import org.rqlite.server.process.ExitCode;
 import org.rqlite.server.process.IdleHeap;
 import org.rqlite.server.process.Profiles;
-import org.rqlite.server.process.Rehearsal;
 import org.rqlite.server.process.StopSignals;
 import org.rqlite.server.process.StoppableStart;
 import org.rqlite.server.process.WrongClock;
@@ -122,7 +122,6 @@ public record Launch(List<String> arguments, PrintStream output, PrintStream err
         var plugins = plugins();
         var modes = plugins.discovery().keySet();
         if (!acceptable(line, modes)) return ExitCode.START_FAILED;
-        Rehearsal.beginIfAsked(plugins.discovery());
 
         var stop = StopSignals.install();
         LOG.log(
@@ -147,9 +146,11 @@ public record Launch(List<String> arguments, PrintStream output, PrintStream err
         });
 
         if (line.toggle("check")) check(line, plugins);
-        var warmUp = !System.getProperty("rqlite.warm-up", "").equals("false");
         var program = new Program(version, LaunchCommand.words(arguments));
-        runNode(line, new Node.Surroundings(program, plugins, halt, WrongClock.configured(), warmUp), stop);
+        runNode(
+                line,
+                new Node.Surroundings(program, plugins, halt, WrongClock.configured(), Hosting.ownProcess()),
+                stop);
         LOG.log(Level.INFO, "rqlite server stopped");
         return ExitCode.CLEAN;
     }

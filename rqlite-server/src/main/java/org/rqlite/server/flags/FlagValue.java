@@ -5,7 +5,7 @@ import java.time.Duration;
 import org.rqlite.api.text.GoDuration;
 
 /// The value of a flag.
-sealed interface FlagValue {
+public sealed interface FlagValue {
     record Toggle(boolean on) implements FlagValue {}
 
     record Whole(long number) implements FlagValue {}

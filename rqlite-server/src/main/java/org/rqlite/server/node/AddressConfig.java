@@ -6,6 +6,7 @@ import java.net.UnknownHostException;
 import org.rqlite.server.flags.Addresses;
 import org.rqlite.server.flags.CommandLine;
 import org.rqlite.server.flags.ListenAddress;
+import org.rqlite.store.StoreConfig;
 
 /// Where a node listens, and where others find it.
 ///
@@ -30,6 +31,11 @@ public record AddressConfig(
         return httpAdvertised.isEmpty()
                 ? new ListenAddress(httpBind.host(), boundPort).withoutZone()
                 : split(httpAdvertised);
+    }
+
+    /// Whether the node has no node-to-node port, as only an embedded one may.
+    boolean isAlone() {
+        return raftAdvertised.equals(StoreConfig.Addresses.NOWHERE);
     }
 
     /// Whether only this machine can reach the node-to-node port; a name that does not resolve counts as such, for

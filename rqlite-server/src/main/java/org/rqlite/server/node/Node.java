@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.rqlite.api.Halt;
 import org.rqlite.api.Peer;
+import org.rqlite.api.Services;
 import org.rqlite.api.disco.HostPort;
 import org.rqlite.api.metrics.Metrics;
 import org.rqlite.backup.AutoBackups;
@@ -18,6 +19,7 @@ import org.rqlite.formation.discovery.DiscoveryFlagException;
 import org.rqlite.formation.discovery.OpenDiscovery;
 import org.rqlite.formation.join.FormationException;
 import org.rqlite.http.HttpServer;
+import org.rqlite.security.Authorizer;
 import org.rqlite.server.flags.CommandLine;
 import org.rqlite.server.security.Security;
 import org.rqlite.server.security.SecurityWatch;
@@ -42,7 +44,8 @@ public final class Node implements AutoCloseable {
     private final Optional<OpenDiscovery> discovery;
     private final Clustering clustering;
     private final AutoBackups backups;
-    private final HttpServer http;
+    private final Optional<HttpServer> http;
+    private final LateStore late;
     private final Store store;
     private final SecurityWatch securityWatch;
 
@@ -52,8 +55,8 @@ public final class Node implements AutoCloseable {
     /// @param plugins discovery modes and kinds of storage
     /// @param halt is told when the node is broken
     /// @param clock the wall clock
-    /// @param warmUp whether the node sends itself requests, so that its code is compiled before clients come
-    public record Surroundings(Program program, Plugins plugins, Halt halt, InstantSource clock, boolean warmUp) {}
+    /// @param hosting whether the process is the node's own
+    public record Surroundings(Program program, Plugins plugins, Halt halt, InstantSource clock, Hosting hosting) {}
 
     private Node(ServerConfig config, Surroundings surroundings, Security security, Optional<OpenDiscovery> discovery) {
         this.config = config;
@@ -68,11 +71,11 @@ public final class Node implements AutoCloseable {
 
         var raftAddress = config.addresses().raftAdvertised();
         var voter = config.formation().self().voter();
-        var late = new LateStore(new Peer(config.nodeId().orElse(raftAddress), "", raftAddress, voter));
+        late = new LateStore(new Peer(config.nodeId().orElse(raftAddress), "", raftAddress, voter));
         securityWatch = SecurityWatch.start(security);
         try {
-            http = listen(late, metrics);
-            store = open(late, metrics);
+            http = surroundings.hosting().servesHttp() ? Optional.of(listen(metrics)) : Optional.empty();
+            store = open(metrics);
         } catch (RuntimeException e) {
             securityWatch.close();
             throw e;
@@ -110,15 +113,38 @@ public final class Node implements AutoCloseable {
             throw new StartException("clustering failure", e);
         }
         backups.start(store, stop::awaitOr);
-        // the clients of the warm-up have neither a password nor a certificate
-        var open =
-                !security.api().authorizer().isEnabled() && security.api().tls().isEmpty();
-        if (open && surroundings.warmUp()) http.warmUp();
-        var api = config.addresses().httpForOthers(http.address().getPort());
+        http.ifPresent(this::announce);
+    }
+
+    private void announce(HttpServer server) {
+        var api = config.addresses().httpForOthers(server.address().getPort());
         LOG.log(Level.INFO, "node HTTP API available at " + apiUrl());
         LOG.log(
                 Level.INFO,
                 "connect using the command-line tool via 'rqlite -H " + api.host() + " -p " + api.port() + "'");
+    }
+
+    /// What the node does for its clients. To be asked for again at each use.
+    public Services services() {
+        return store.services();
+    }
+
+    /// The users of `-auth`.
+    public Authorizer authorizer() {
+        return security.api().authorizer();
+    }
+
+    /// Stops a node that is broken, as a kill would: it writes and uploads nothing more.
+    public void abandon() {
+        try (securityWatch;
+                backups) {
+            store.abandon();
+            clustering.close();
+            backups.abandon();
+            http.ifPresent(HttpServer::close);
+        } finally {
+            discovery.ifPresent(OpenDiscovery::close);
+        }
     }
 
     /// Stops in order: queued writes written, leadership handed over, no new requests, those under way finished, the
@@ -129,11 +155,13 @@ public final class Node implements AutoCloseable {
     public void close() {
         try (securityWatch) {
             clustering.close();
-            http.stopQueue(); // while this node, or its way to the leader, is whole
+            http.ifPresent(HttpServer::stopQueue); // while this node, or its way to the leader, is whole
             backups.beginStop();
             store.stepDownBeforeStop();
-            HTTP_LOG.log(Level.INFO, "closing HTTP service on " + text(http));
-            http.close();
+            http.ifPresent(server -> {
+                HTTP_LOG.log(Level.INFO, "closing HTTP service on " + text(server));
+                server.close();
+            });
             backups.close();
             store.leaveBeforeStop();
             var id = store.services().cluster().self().id();
@@ -157,7 +185,7 @@ public final class Node implements AutoCloseable {
         }
     }
 
-    private HttpServer listen(LateStore late, Metrics metrics) {
+    private HttpServer listen(Metrics metrics) {
         var program = surroundings.program();
         var sources = new StatusSources(program.version(), surroundings.clock()).sources();
         sources.put("store", late);
@@ -177,7 +205,9 @@ public final class Node implements AutoCloseable {
                 metrics,
                 ProcessMetrics.variables(program));
         try {
-            var server = HttpServer.start(config.http(), parts, security.api());
+            var host = surroundings.hosting().host();
+            var settings = host.shared() ? config.http().withMemory(host.memoryBytes()) : config.http();
+            var server = HttpServer.start(settings, parts, security.api());
             HTTP_LOG.log(Level.INFO, "service listening on " + text(server));
             return server;
         } catch (UncheckedIOException e) {
@@ -185,10 +215,11 @@ public final class Node implements AutoCloseable {
         }
     }
 
-    private Store open(LateStore late, Metrics metrics) {
+    private Store open(Metrics metrics) {
         try {
             var startup = new Startup(
-                    config.store(surroundings.program().version().version(), apiUrl()),
+                    config.store(surroundings.program().version().version(), apiUrl())
+                            .with(surroundings.hosting().host()),
                     new Store.Surroundings(
                             surroundings.halt(),
                             surroundings.clock(),
@@ -202,14 +233,16 @@ public final class Node implements AutoCloseable {
             late.open(opened);
             return opened;
         } catch (RuntimeException e) {
-            http.close();
+            http.ifPresent(HttpServer::close);
             throw e instanceof StoreException ? new StartException("failed to open store", e) : e;
         }
     }
 
+    /// Empty without an HTTP API.
     private String apiUrl() {
-        return security.api().scheme() + "://"
-                + config.addresses().httpForOthers(http.address().getPort());
+        return http.map(server -> security.api().scheme() + "://"
+                        + config.addresses().httpForOthers(server.address().getPort()))
+                .orElse("");
     }
 
     private static String text(HttpServer server) {

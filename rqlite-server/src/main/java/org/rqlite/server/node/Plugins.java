@@ -8,6 +8,7 @@ import java.lang.module.ModuleReference;
 import java.lang.module.ResolutionException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.Set;
@@ -24,12 +25,23 @@ import org.rqlite.api.storage.StorageProvider;
 /// unusable.
 ///
 /// @param discovery the providers by mode
-/// @param directory holds modular jars; need not exist
-public record Plugins(SortedMap<String, DiscoveryProvider> discovery, Path directory) {
+/// @param directory holds modular jars and need not exist; empty in an application, whose own jars are searched
+public record Plugins(SortedMap<String, DiscoveryProvider> discovery, Optional<Path> directory) {
     /// Finds every discovery mode.
     ///
     /// @throws StartException if a jar cannot be used
     public static Plugins load(Path directory) {
+        return load(Optional.of(directory));
+    }
+
+    /// Finds the discovery modes on the class path or the module path that has this class.
+    ///
+    /// @throws StartException if a jar cannot be used
+    public static Plugins ofApplication() {
+        return load(Optional.empty());
+    }
+
+    private static Plugins load(Optional<Path> directory) {
         return new Plugins(
                 load(directory, DiscoveryProvider.class, DiscoveryProvider::mode, "discovery mode"), directory);
     }
@@ -42,10 +54,15 @@ public record Plugins(SortedMap<String, DiscoveryProvider> discovery, Path direc
         return load(directory, StorageProvider.class, StorageProvider::type, "storage type");
     }
 
-    private static <T> SortedMap<String, T> load(Path folder, Class<T> service, Function<T, String> name, String what) {
+    private static <T> SortedMap<String, T> load(
+            Optional<Path> folder, Class<T> service, Function<T, String> name, String what) {
+        var from = folder.map(Path::toString).orElse("the application's jars");
         try {
             var providers = new TreeMap<String, T>();
-            for (var provider : ServiceLoader.load(layer(folder), service)) {
+            var found = folder.isPresent()
+                    ? ServiceLoader.load(layer(folder.get()), service)
+                    : ServiceLoader.load(service, Plugins.class.getClassLoader());
+            for (var provider : found) {
                 var other = providers.put(name.apply(provider), provider);
                 if (other == null || other.getClass() == provider.getClass()) continue;
                 throw new StartException(what + " " + name.apply(provider) + " has two providers: "
@@ -54,9 +71,9 @@ public record Plugins(SortedMap<String, DiscoveryProvider> discovery, Path direc
             }
             return providers;
         } catch (FindException | ResolutionException | LayerInstantiationException | ServiceConfigurationError e) {
-            throw new StartException("failed to load plugins from " + folder, e);
+            throw new StartException("failed to load plugins from " + from, e);
         } catch (UncheckedIOException e) {
-            throw new StartException("failed to read plugins from " + folder, e);
+            throw new StartException("failed to read plugins from " + from, e);
         }
     }
 

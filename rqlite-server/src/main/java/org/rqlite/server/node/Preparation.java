@@ -32,6 +32,7 @@ final class Preparation {
                         : "preexisting node state detected in " + folder);
         // a node that was once started there, and has a database of its own since
         DataDirectory.ofRqlite(folder).ifPresent(found -> LOG.log(Level.WARNING, found.message()));
+        if (config.addresses().isAlone()) return;
         var loopback = config.addresses().raftBindsLoopback();
         if (loopback && security.files().isEmpty()) return; // somebody tries it out
         security.gap()

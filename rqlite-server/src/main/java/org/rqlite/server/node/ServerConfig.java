@@ -135,7 +135,8 @@ public record ServerConfig(
                 sqlite,
                 verifyInterval,
                 slowThreshold,
-                transactions);
+                transactions,
+                StoreConfig.Host.ownProcess());
     }
 
     private static HttpConfig.Queue queue(CommandLine line) {

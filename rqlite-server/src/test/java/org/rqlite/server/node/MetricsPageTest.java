@@ -51,7 +51,11 @@ class MetricsPageTest {
         node = Node.start(
                 line,
                 new Node.Surroundings(
-                        program, Plugins.load(Path.of("")), (_, _, _) -> {}, InstantSource.system(), true));
+                        program,
+                        Plugins.load(Path.of("")),
+                        (_, _, _) -> {},
+                        InstantSource.system(),
+                        Hosting.ownProcess()));
     }
 
     @AfterEach

@@ -268,7 +268,9 @@ class NodeTest {
                 "-http-addr 127.0.0.1:" + http + " -raft-addr 127.0.0.1:" + raft + " " + flags + data);
         var program = new Program(BuildVersion.ofThisBuild(), LaunchCommand.words(List.of(flags.split(" "))));
         return Node.start(
-                line, new Node.Surroundings(program, Plugins.load(Path.of("")), NO_HALT, InstantSource.system(), true));
+                line,
+                new Node.Surroundings(
+                        program, Plugins.load(Path.of("")), NO_HALT, InstantSource.system(), Hosting.ownProcess()));
     }
 
     private void awaitLog(String text) {

@@ -123,7 +123,8 @@ public class ServerConfigTest {
                         Duration.ofHours(3),
                         Duration.ofMillis(250),
                         new StoreConfig.Transactions(
-                                Duration.ofMillis(15), Duration.ofSeconds(16), Duration.ofMinutes(17))));
+                                Duration.ofMillis(15), Duration.ofSeconds(16), Duration.ofMinutes(17)),
+                        StoreConfig.Host.ownProcess()));
         assertThat(ServerConfig.log(line)).isEqualTo(new LogConfig(LogFormat.JSON, RaftLogLevel.DEBUG));
     }
 

@@ -24,6 +24,7 @@ final class ApplyQueue {
     private final Thread worker;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
+    private final Condition work = lock.newCondition(); // for the worker, which sleeps while entries come alone
     private final ArrayDeque<CommittedEntry> waiting = new ArrayDeque<>(); // guarded by lock
     private long waitingBytes; // guarded by lock
     private boolean busy; // guarded by lock: whoever set it owns the writer
@@ -42,6 +43,11 @@ final class ApplyQueue {
         var queue = new ApplyQueue(apply);
         queue.worker.start();
         return queue;
+    }
+
+    /// Says who is told if the queue's thread dies.
+    void whenDead(Thread.UncaughtExceptionHandler handler) {
+        worker.setUncaughtExceptionHandler(handler);
     }
 
     /// Takes the next entry of the log; its future completes after COMMIT.
@@ -119,7 +125,7 @@ final class ApplyQueue {
             closed = true;
             dropped = takeWaiting();
             while (busy) changed.awaitUninterruptibly();
-            changed.signalAll();
+            work.signal();
         } finally {
             lock.unlock();
         }
@@ -139,7 +145,7 @@ final class ApplyQueue {
         }
         waiting.add(item);
         waitingBytes += item.data().remaining();
-        changed.signalAll();
+        work.signal();
     }
 
     private List<CommittedEntry> takeWaiting() {
@@ -160,20 +166,26 @@ final class ApplyQueue {
     }
 
     private void work() {
-        for (var group = take(); !group.isEmpty(); group = take()) {
-            try {
-                apply.accept(group);
-            } finally {
-                release();
-            }
+        while (applyNext()) {}
+    }
+
+    /// A method of its own, so that no variable keeps the last entries alive while the thread waits.
+    private boolean applyNext() {
+        var group = take();
+        if (group.isEmpty()) return false;
+        try {
+            apply.accept(group);
+        } finally {
+            release();
         }
+        return true;
     }
 
     /// The next group, with the writer; empty at the end.
     private List<CommittedEntry> take() {
         lock.lock();
         try {
-            while (!closed && (busy || waiting.isEmpty())) changed.awaitUninterruptibly();
+            while (!closed && (busy || waiting.isEmpty())) work.awaitUninterruptibly();
             if (closed) return List.of();
             busy = true;
             var group = new ArrayList<CommittedEntry>();
@@ -195,6 +207,7 @@ final class ApplyQueue {
         lock.lock();
         try {
             busy = false;
+            if (!waiting.isEmpty()) work.signal();
             changed.signalAll();
         } finally {
             lock.unlock();

@@ -15,6 +15,7 @@ import org.rqlite.engine.log.UnknownEntryException;
 import org.rqlite.engine.sqlite.ApplyStoppedException;
 import org.rqlite.engine.sqlite.BrokenDatabaseException;
 import org.rqlite.store.wait.Deadlines;
+import org.rqlite.store.wait.HaltLatch;
 import org.rqlite.store.wait.IndexSignal;
 
 /// Where entries leave Raft: the queue, the applier behind it, and the end of the node if an entry cannot be
@@ -24,15 +25,16 @@ import org.rqlite.store.wait.IndexSignal;
 public final class StateMachine {
     private final EntryApplier applier;
     private final ApplyQueue queue;
-    private final Halt halt;
+    private final HaltLatch halt;
     private final IndexSignal signal = new IndexSignal(() -> applied().at().index());
-    private volatile boolean broken; // nothing is applied any more, the process is about to end
+    private volatile boolean broken; // nothing is applied any more, the node is about to end
     private volatile boolean stopped; // likewise, but because the node was asked to stop
 
     public StateMachine(EntryApplier applier, Halt halt) {
         this.applier = applier;
-        this.halt = halt;
+        this.halt = HaltLatch.of(halt);
         this.queue = ApplyQueue.start(this::apply);
+        queue.whenDead(this.halt);
     }
 
     public Applied applied() {
@@ -95,15 +97,11 @@ public final class StateMachine {
         }
     }
 
-    /// From now on nothing is applied and no snapshot is taken, as if the process had been killed.
-    public void abandon() {
-        broken = true;
-    }
-
-    /// The same, and the statement that runs is interrupted. Any thread.
-    void stop() {
+    /// From now on nothing is applied and no snapshot is taken, as if the process had been killed. The statement that
+    /// runs is interrupted. Any thread.
+    public void stop() {
         stopped = true;
-        abandon();
+        broken = true;
         applier.stop();
     }
 
@@ -124,6 +122,7 @@ public final class StateMachine {
     public void replace() throws IOException {
         try {
             queue.exclusively(() -> {
+                if (broken) throw new IOException("the node is broken");
                 applier.replace();
                 return true;
             });

@@ -46,7 +46,10 @@ public record KnownCluster(
     /// Reads the data directory of a node that is being started.
     public static KnownCluster of(StoreConfig config) throws IOException {
         var address = config.addresses().raftAddress();
-        return read(config.dataFolder(), config.identity().nodeId().orElse(address), address);
+        return read(
+                config.dataFolder(),
+                config.identity().nodeId().orElse(config.addresses().defaultId()),
+                address);
     }
 
     /// Reads a data directory, which may be in use.

@@ -19,6 +19,10 @@ import java.util.Optional;
 /// loses its lock when it closes *any* channel on the locked file, so this process must not even read that
 /// one.
 public final class FolderLock implements AutoCloseable {
+    // Within this process the file `pid` tells who holds a folder, and this monitor keeps it true. It is a class of
+    // the JDK, so that copies of this class in several class loaders share it.
+    private static final Object PROCESS = OverlappingFileLockException.class;
+
     private final FileChannel channel;
     private final Path holder;
 
@@ -36,33 +40,43 @@ public final class FolderLock implements AutoCloseable {
     public static FolderLock take(Path dataFolder) throws IOException {
         Files.createDirectories(dataFolder);
         var holder = dataFolder.resolve("pid");
-        if (started().isPresent() && holderIn(holder).equals(self())) throw held(dataFolder, holder);
-        var channel = FileChannel.open(dataFolder.resolve("lock"), CREATE, WRITE);
-        try {
-            if (channel.tryLock() == null) throw held(dataFolder, holder);
-            Files.writeString(holder, self());
-        } catch (OverlappingFileLockException | DataFolderException | IOException e) {
-            channel.close();
-            if (e instanceof OverlappingFileLockException) throw held(dataFolder, holder);
-            throw e;
+        synchronized (PROCESS) {
+            if (isHeldHere(holder)) throw held(dataFolder, holder);
+            var channel = FileChannel.open(dataFolder.resolve("lock"), CREATE, WRITE);
+            try {
+                if (channel.tryLock() == null) throw held(dataFolder, holder);
+                Files.writeString(holder, self());
+            } catch (OverlappingFileLockException | DataFolderException | IOException e) {
+                channel.close();
+                if (e instanceof OverlappingFileLockException) throw held(dataFolder, holder);
+                throw e;
+            }
+            return new FolderLock(channel, holder);
         }
-        return new FolderLock(channel, holder);
     }
 
-    /// Who holds a folder. Not for a process that may hold it itself: closing the file would cost it the lock.
-    /// One thread at a time: the JVM refuses two tries of one lock.
+    /// Who holds a folder.
     ///
     /// @param dataFolder need not exist
-    /// @return the id of the process; empty if nobody does
+    /// @return the id of the process, which may be this one; empty if nobody does
     /// @throws IOException if the folder cannot be read
-    public static synchronized Optional<String> holder(Path dataFolder) throws IOException {
+    public static Optional<String> holder(Path dataFolder) throws IOException {
         var file = dataFolder.resolve("lock");
-        if (!Files.exists(file)) return Optional.empty();
-        try (var channel = FileChannel.open(file, WRITE);
-                var lock = channel.tryLock()) {
-            if (lock != null) return Optional.empty();
+        var holder = dataFolder.resolve("pid");
+        synchronized (PROCESS) {
+            if (!Files.exists(file)) return Optional.empty();
+            if (!isHeldHere(holder)) {
+                try (var channel = FileChannel.open(file, WRITE);
+                        var lock = channel.tryLock()) {
+                    if (lock != null) return Optional.empty();
+                }
+            }
+            return Optional.of(holderIn(holder).split(" ", 2)[0]);
         }
-        return Optional.of(holderIn(dataFolder.resolve("pid")).split(" ", 2)[0]);
+    }
+
+    private static boolean isHeldHere(Path holder) throws IOException {
+        return started().isPresent() && holderIn(holder).equals(self());
     }
 
     private static DataFolderException held(Path dataFolder, Path holder) throws IOException {
@@ -91,8 +105,11 @@ public final class FolderLock implements AutoCloseable {
     /// @throws IOException if the disk refuses
     @Override
     public void close() throws IOException {
-        if (!channel.isOpen()) return;
-        Files.deleteIfExists(holder);
-        channel.close();
+        synchronized (PROCESS) {
+            if (!channel.isOpen()) return;
+            try (channel) {
+                Files.deleteIfExists(holder);
+            }
+        }
     }
 }

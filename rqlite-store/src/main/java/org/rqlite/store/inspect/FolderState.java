@@ -12,7 +12,7 @@ import org.rqlite.store.disk.NodeFile;
 
 /// A data folder as seen from outside, by whoever looks for what is wrong; changes nothing in it.
 ///
-/// @param holder id of the process that uses it, this one excluded; empty if none does
+/// @param holder id of the process that uses it, which may be this one; empty if none does
 /// @param node whose folder it is; empty if it is new, or if `node.json` cannot be read
 public record FolderState(Optional<String> holder, Optional<Node> node) {
     /// Nothing known.
@@ -25,7 +25,7 @@ public record FolderState(Optional<String> holder, Optional<Node> node) {
     /// @param clusterId its cluster; empty if it is in none
     public record Node(String nodeId, UUID incarnation, Optional<UUID> clusterId) {}
 
-    /// Looks. Not for a process that has a store open on this folder.
+    /// Looks. A store of this process may be open on the folder.
     ///
     /// @param dataFolder exists
     /// @return as of now

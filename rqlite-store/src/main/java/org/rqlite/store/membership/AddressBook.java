@@ -42,7 +42,7 @@ public final class AddressBook {
     ///
     /// @param starts of the announcement that counts; 0 if another node told of it
     /// @param raftAddress `host:port`
-    /// @param apiUrl base URL; empty if not known
+    /// @param apiUrl base URL; empty if the node has none, or if `starts` is 0
     /// @param greeting of the node itself; empty if it never spoke to this one
     /// @param recordedThen the record's address of the node when this was heard: once that changes, it is newer
     private record Heard(
@@ -105,7 +105,7 @@ public final class AddressBook {
                 recorded.id(),
                 recorded.incarnation(),
                 latest.raftAddress(),
-                latest.apiUrl().isEmpty() ? recorded.apiUrl() : latest.apiUrl(),
+                latest.starts() == 0 ? recorded.apiUrl() : latest.apiUrl(),
                 recorded.voter(),
                 said.sqliteVersion(),
                 said.platform());
@@ -176,9 +176,8 @@ public final class AddressBook {
         if (before != null && before.starts() > starts) return false;
         if (before == null && heard.size() >= NODES_MAX && recorded(who.id()).isEmpty()) return false;
         var known = before == null ? Optional.<Greeting>empty() : before.greeting();
-        var url = apiUrl.isEmpty() && before != null ? before.apiUrl() : apiUrl;
         var recordedThen = recorded(who.id()).map(Member::raftAddress);
-        heard.put(who, new Heard(starts, raftAddress, url, greeting.or(() -> known), recordedThen));
+        heard.put(who, new Heard(starts, raftAddress, apiUrl, greeting.or(() -> known), recordedThen));
         return before == null || !before.raftAddress().equals(raftAddress);
     }
 

@@ -99,7 +99,7 @@ public final class ClusterMembership implements Formation, AutoCloseable {
     /// @param raft the consensus layer, started
     /// @param client calls other nodes; closed by the caller, after this
     /// @param random for jitter; not used after the start
-    /// @param halt ends the process if a promise cannot be kept
+    /// @param halt is told if a promise cannot be kept
     /// @param metrics of the node
     public record Parts(
             Self self,
@@ -180,14 +180,16 @@ public final class ClusterMembership implements Formation, AutoCloseable {
 
     /// Waits until the cluster of which this node is the only voter has its settings, this node's `-fk` among them.
     ///
-    /// @return false if that takes longer than ten seconds
+    /// @return false if that takes longer than ten seconds, or the node halts
     public boolean awaitRecord() {
         return Polling.until(
-                () -> raft.applied()
-                        .record()
-                        .filter(record -> record.foreignKeysFlag() == self.foreignKeys())
-                        .isPresent(),
-                FOUNDING_TIMEOUT);
+                        () -> raft.isHalted()
+                                || raft.applied()
+                                        .record()
+                                        .filter(record -> record.foreignKeysFlag() == self.foreignKeys())
+                                        .isPresent(),
+                        FOUNDING_TIMEOUT)
+                && !raft.isHalted();
     }
 
     @Override

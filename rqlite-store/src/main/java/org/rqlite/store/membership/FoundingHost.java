@@ -25,6 +25,7 @@ import org.rqlite.store.founding.FoundingWait;
 import org.rqlite.store.founding.Identity;
 import org.rqlite.store.founding.Plan;
 import org.rqlite.store.founding.RecordedNodes;
+import org.rqlite.store.wait.HaltLatch;
 
 /// Carries out what this node's [Founding] decides (F1-F6).
 ///
@@ -44,7 +45,7 @@ public final class FoundingHost implements AutoCloseable {
     private final Effects effects; // under the lock
     private Optional<String> objection = Optional.empty(); // guarded by lock: of the last time consent was sought
     private boolean counted; // guarded by lock: whether the expected count was reached
-    private boolean closed; // guarded by lock
+    private volatile boolean closed; // by a halt, or under the lock
 
     private FoundingHost(Self self, Parts parts, FoundingRecord record) {
         this.self = self;
@@ -54,6 +55,7 @@ public final class FoundingHost implements AutoCloseable {
         this.consent = new Consent(self.identity());
         this.recorded = new RecordedNodes(self.expect(), self.id());
         this.effects = new Effects(self, parts, (to, message) -> parts.post().send(to, message, this));
+        HaltLatch.of(parts.halt()).whenShut(() -> closed = true);
     }
 
     /// What a founding needs besides the node itself.
@@ -64,7 +66,7 @@ public final class FoundingHost implements AutoCloseable {
     /// @param listed whose clusters stand in the way of founding one together, and whose consent that takes
     /// @param clock monotonic, of this process (F4)
     /// @param random for jitter; used under the lock alone
-    /// @param halt ends the process if the disk refuses
+    /// @param halt is told if the disk refuses
     record Parts(
             FoundedGroup group,
             Post post,

@@ -12,12 +12,14 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.rqlite.api.Halt;
+import org.rqlite.store.StoreConfig;
 import org.rqlite.store.peer.Answer;
 import org.rqlite.store.peer.Greeting;
 import org.rqlite.store.peer.Heard;
 import org.rqlite.store.peer.PeerClient;
 import org.rqlite.store.peer.PeerException;
 import org.rqlite.store.peer.Question;
+import org.rqlite.store.wait.HaltLatch;
 
 /// Sends HELLO to all nodes that this one knows of, at start and by interval (S3): quickly while no leader is
 /// known, seldom after that. A thread of its own.
@@ -35,7 +37,7 @@ final class Greeter implements AutoCloseable {
     private final Consumer<Greeting> answered;
     private final Runnable addressesChanged;
     private final RandomGenerator random; // by the thread alone
-    private final Halt halt;
+    private final HaltLatch halt;
     private final LinkedHashSet<String> targets = new LinkedHashSet<>(); // guarded by itself
     private final Set<String> strangers = new LinkedHashSet<>(); // guarded by itself: named once
     private final Thread thread;
@@ -43,7 +45,7 @@ final class Greeter implements AutoCloseable {
 
     /// @param answered told of each node that answers
     /// @param addressesChanged told when a node was heard to be elsewhere
-    /// @param halt ends the process on a defect (A14)
+    /// @param halt is told of a defect (A14)
     Greeter(
             Self self,
             AddressBook book,
@@ -60,8 +62,12 @@ final class Greeter implements AutoCloseable {
         this.answered = answered;
         this.addressesChanged = addressesChanged;
         this.random = random;
-        this.halt = halt;
-        this.thread = Thread.ofPlatform().name("greeter").daemon().unstarted(this::run);
+        this.halt = HaltLatch.of(halt);
+        this.thread = Thread.ofPlatform()
+                .name("greeter")
+                .daemon()
+                .uncaughtExceptionHandler(this.halt)
+                .unstarted(this::run);
     }
 
     /// Starts the thread.
@@ -93,8 +99,9 @@ final class Greeter implements AutoCloseable {
     private void run() {
         var wasKnown = false;
         try {
-            while (!closed) {
-                if (self.cluster().isPresent()) greetAll();
+            while (!closed && !halt.isShut()) {
+                var alone = self.member().raftAddress().equals(StoreConfig.Addresses.NOWHERE);
+                if (self.cluster().isPresent() && !alone) greetAll();
                 var known = knowsLeader.getAsBoolean();
                 // one more round right after a leader came up: it does not know who is where yet
                 pause(known && wasKnown ? SETTLED : SEEKING);
@@ -123,6 +130,7 @@ final class Greeter implements AutoCloseable {
             all.addAll(targets);
         }
         all.remove(self.member().raftAddress());
+        all.remove(StoreConfig.Addresses.NOWHERE); // the record has it for a moment after this node was alone
         return all.stream().limit(4L * TARGETS_MAX).toList();
     }
 

@@ -66,7 +66,7 @@ final class RemovalAndStepDown {
     }
 
     private String idOf(String name) {
-        if (raft.members().contains(name)) return name;
+        if (raft.members().contains(name) || name.isEmpty()) return name;
         var there = raft.applied().members().stream()
                 .map(book::current)
                 .filter(member -> member.raftAddress().equals(name)

@@ -35,7 +35,7 @@ final class CallThreads implements ServerCallExecutorSupplier, ServerInterceptor
     private final ThreadPoolExecutor log = pool("node-log-");
     private final ThreadPoolExecutor votes = pool("node-votes-");
 
-    /// Its threads end when they are idle, so it needs no closing, and serves until the last call has ended.
+    /// Its threads end when they are idle, so it serves until the last call has ended.
     private static ThreadPoolExecutor pool(String name) {
         var threads = Thread.ofPlatform().daemon().name(name, 1).factory();
         var pool = new ThreadPoolExecutor(THREADS, THREADS, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), threads);
@@ -46,6 +46,12 @@ final class CallThreads implements ServerCallExecutorSupplier, ServerInterceptor
     /// Takes over the calls of a server that is being built.
     void install(NettyServerBuilder builder) {
         builder.directExecutor().callExecutor(this).intercept(this);
+    }
+
+    /// Has the threads end as soon as they are idle.
+    void close() {
+        log.setKeepAliveTime(1, TimeUnit.MILLISECONDS);
+        votes.setKeepAliveTime(1, TimeUnit.MILLISECONDS);
     }
 
     @Override

@@ -18,6 +18,7 @@ import java.time.Duration;
 /// @param stallMax longest wait for the other side to take the next piece
 /// @param keepAlive after so much silence of a connection with a call under way the other side is asked whether
 ///     it lives; gRPC allows no less than ten seconds
+/// @param rowBytesMax longest row that this node sends; both nodes hold several copies of it
 public record PeerLimits(
         int requestBytesMax,
         int receivingBytesMax,
@@ -30,24 +31,13 @@ public record PeerLimits(
         Duration callTimeMax,
         Duration forwardTimeMax,
         Duration stallMax,
-        Duration keepAlive) {
+        Duration keepAlive,
+        long rowBytesMax) {
     /// Largest single message, the same for all releases. What is larger travels in pieces.
     public static final int MESSAGE_BYTES_MAX = 1 << 20;
 
-    /// What a node uses.
-    public static final PeerLimits DEFAULT = new PeerLimits(
-            256 << 20,
-            256 << 20,
-            64 << 10,
-            16 << 10,
-            256,
-            4096,
-            2048,
-            2,
-            Duration.ofMinutes(2),
-            Duration.ofHours(1),
-            Duration.ofSeconds(30),
-            Duration.ofSeconds(10));
+    /// The limits of a process that runs nothing but a node.
+    public static final PeerLimits DEFAULT = of(Runtime.getRuntime().maxMemory());
 
     /// Checks the bounds.
     public PeerLimits {
@@ -67,6 +57,26 @@ public record PeerLimits(
         positive("forward time", forwardTimeMax);
         positive("stall", stallMax);
         positive("keep-alive", keepAlive);
+    }
+
+    /// What a node uses.
+    ///
+    /// @param memoryBytes the part of the heap that it may plan with
+    public static PeerLimits of(long memoryBytes) {
+        return new PeerLimits(
+                256 << 20,
+                256 << 20,
+                64 << 10,
+                16 << 10,
+                256,
+                4096,
+                2048,
+                2,
+                Duration.ofMinutes(2),
+                Duration.ofHours(1),
+                Duration.ofSeconds(30),
+                Duration.ofSeconds(10),
+                memoryBytes / 8);
     }
 
     private static void atLeastOne(String name, int value) {

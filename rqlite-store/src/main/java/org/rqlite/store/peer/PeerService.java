@@ -29,6 +29,7 @@ public final class PeerService implements AutoCloseable {
     private final PeerHandler handler;
     private final PeerLimits limits;
     private final Allowance allowance;
+    private final CallThreads threads = new CallThreads();
     private final PeerSecurity security;
 
     private PeerService(PeerHandler handler, PeerLimits limits, PeerSecurity security) {
@@ -70,13 +71,14 @@ public final class PeerService implements AutoCloseable {
                 // half of what nodes do, for clocks are not alike
                 .permitKeepAliveTime(limits.keepAlive().toMillis() / 2, TimeUnit.MILLISECONDS)
                 .permitKeepAliveWithoutCalls(true);
-        new CallThreads().install(builder);
+        threads.install(builder);
     }
 
     /// Ends what streams and takes no more calls. Before the server is closed; may be called twice.
     @Override
     public void close() {
         allowance.close();
+        threads.close();
     }
 
     private ServerCall.Listener<byte[]> ask(ServerCall<byte[], byte[]> call, Metadata headers) {
@@ -100,7 +102,10 @@ public final class PeerService implements AutoCloseable {
             if (refusal.isPresent()) return refusal;
             var request = ForwardCodec.decode(message);
             var results = new ResultPieces(
-                    limits.pieceBytes(), out::send, request.exact().isPresent());
+                    limits.pieceBytes(),
+                    limits.rowBytesMax(),
+                    out::send,
+                    request.exact().isPresent());
             var handle = new RequestHandle(ForwardCodec.number(message), new Cancellation());
             out.whenCancelled(() -> handle.cancellation().cancel(Cancellation.CLIENT_GONE));
             try {

@@ -18,10 +18,6 @@ final class ResultPieces implements ResultSink {
     /// Longest event, which is one row. SQLite's own limit is a little below for each value.
     static final int EVENT_BYTES_MAX = 1 << 30;
 
-    /// Longest row that this node sends. Both nodes hold several copies of it.
-    private static final long ROW_BYTES_MAX =
-            Math.min(EVENT_BYTES_MAX - 64, Runtime.getRuntime().maxMemory() / 8);
-
     static final int EXECUTED = 1;
     static final int FAILED = 2;
     static final int COLUMNS = 3;
@@ -48,16 +44,19 @@ final class ResultPieces implements ResultSink {
     }
 
     private final int pieceBytes;
+    private final long rowBytesMax;
     private final Outlet outlet;
     private final boolean withTables;
     private final ByteWriter out = new ByteWriter(256);
 
     ResultPieces(int pieceBytes, Outlet outlet) {
-        this(pieceBytes, outlet, false);
+        this(pieceBytes, EVENT_BYTES_MAX, outlet, false);
     }
 
+    /// @param rowBytesMax see [PeerLimits#rowBytesMax]
     /// @param withTables whether the other node is told the tables of columns
-    ResultPieces(int pieceBytes, Outlet outlet, boolean withTables) {
+    ResultPieces(int pieceBytes, long rowBytesMax, Outlet outlet, boolean withTables) {
+        this.rowBytesMax = Math.min(EVENT_BYTES_MAX - 64, rowBytesMax);
         this.withTables = withTables;
         this.pieceBytes = pieceBytes;
         this.outlet = outlet;
@@ -160,8 +159,8 @@ final class ResultPieces implements ResultSink {
     }
 
     private void putRun(int tag, byte[] run, int start) {
-        if ((long) out.size() - start + run.length > ROW_BYTES_MAX) {
-            throw new RequestTooLargeException("a row of more than " + ROW_BYTES_MAX
+        if ((long) out.size() - start + run.length > rowBytesMax) {
+            throw new RequestTooLargeException("a row of more than " + rowBytesMax
                     + " bytes cannot be forwarded: select less, or send the request to the leader");
         }
         out.put(tag);

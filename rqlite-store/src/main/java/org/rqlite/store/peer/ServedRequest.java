@@ -42,7 +42,10 @@ final class ServedRequest implements Forwarded {
         this.stream = stream;
         this.limits = limits;
         this.pieces = new ResultPieces(
-                limits.pieceBytes() / 2, this::put, request.exact().isPresent());
+                limits.pieceBytes() / 2,
+                limits.rowBytesMax(),
+                this::put,
+                request.exact().isPresent());
     }
 
     long number() {

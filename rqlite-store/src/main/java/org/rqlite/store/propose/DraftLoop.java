@@ -67,13 +67,21 @@ public final class DraftLoop {
     }
 
     private void work() {
-        var turn = proposer.draftTurn();
         try {
-            for (var proposals = turn.await(); !proposals.isEmpty(); proposals = turn.await()) draft(proposals, turn);
+            while (draftNext()) {}
         } catch (RuntimeException | Error e) {
             var reason = e instanceof BrokenDatabaseException broken ? broken.reason() : Halt.Reason.DEFECT;
             parts.halt().halt(reason, "cannot draft a write: " + e.getMessage(), e);
         }
+    }
+
+    /// A method of its own, so that no variable keeps the last requests alive while the thread waits.
+    private boolean draftNext() {
+        var turn = proposer.draftTurn();
+        var proposals = turn.await();
+        if (proposals.isEmpty()) return false;
+        draft(proposals, turn);
+        return true;
     }
 
     private void draft(List<Proposal> proposals, DraftTurn turn) {

@@ -19,6 +19,7 @@ import org.rqlite.store.tls.TlsDialing;
 final class AppenderRpc implements RpcType {
     private static final String TYPE = "raft.rpc.type";
     private static final String PARTS = "rqlite.parts";
+    private static final String NO_PORT = "rqlite.no-port";
 
     /// For Ratis alone.
     AppenderRpc() {}
@@ -26,6 +27,7 @@ final class AppenderRpc implements RpcType {
     /// Names it in the settings, and lets Ratis, and nobody else, make it.
     static void install(RaftProperties properties, Parameters parameters, GroupServer.Parts parts) {
         parameters.put(PARTS, parts, GroupServer.Parts.class);
+        parameters.put(NO_PORT, GrpcConfigKeys.Server.port(properties) == 0, Boolean.class);
         AppenderRpc.class.getModule().addOpens(AppenderRpc.class.getPackageName(), RaftServer.class.getModule());
         properties.set(TYPE, AppenderRpc.class.getName());
     }
@@ -37,6 +39,8 @@ final class AppenderRpc implements RpcType {
 
     @Override
     public RpcFactory newFactory(Parameters parameters) {
+        if (parameters.get(NO_PORT, Boolean.class)) return new NoPort();
+        RatisGlobals.contain();
         var parts = parameters.get(PARTS, GroupServer.Parts.class);
         return new GrpcFactory(parameters) {
             @Override

@@ -22,6 +22,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.StateMachine;
+import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.apache.ratis.util.ExitUtils;
 import org.apache.ratis.util.LifeCycle;
 import org.rqlite.security.Tls;
@@ -41,6 +42,7 @@ final class GroupServer implements AutoCloseable {
     private final RaftPeerId peerId;
     private final RaftProperties properties;
     private final RaftServer server;
+    private final ThreadGroup threads;
     private final ReentrantLock changing = new ReentrantLock(); // one change of the group at a time
     private final LocalRaftState state; // its group is written under `changing`
 
@@ -52,6 +54,7 @@ final class GroupServer implements AutoCloseable {
         this.peerId = RaftPeerId.valueOf(config.nodeId());
         this.properties = properties;
         this.server = server;
+        this.threads = parts.resolver().threads();
         this.state = parts.state();
     }
 
@@ -62,6 +65,7 @@ final class GroupServer implements AutoCloseable {
     /// @param machines gives a new state machine at each call: Ratis cannot start one twice
     /// @param resolver finds other nodes
     /// @param filter guards the port
+    /// @param interceptors see the calls that the filter lets pass
     /// @param service served beside the log
     /// @param appenders of this node when it leads
     /// @param clean last entry in the main database file
@@ -72,6 +76,7 @@ final class GroupServer implements AutoCloseable {
             StateMachine.Registry machines,
             PeerResolver resolver,
             RaftCallFilter filter,
+            List<ServerInterceptor> interceptors,
             NodeService service,
             Appenders appenders,
             LongSupplier clean,
@@ -91,7 +96,8 @@ final class GroupServer implements AutoCloseable {
         var parameters = new Parameters();
         AppenderRpc.install(properties, parameters, parts);
         GrpcConfigKeys.Server.setServicesCustomizer(parameters, (builder, _) -> {
-            builder.intercept(parts.filter());
+            parts.interceptors().forEach(builder::intercept);
+            builder.intercept(parts.filter()); // the last is called first
             parts.service().install(builder);
             return builder;
         });
@@ -106,7 +112,6 @@ final class GroupServer implements AutoCloseable {
                 })
                 .setOption(RaftStorage.StartupOption.RECOVER)
                 .build();
-        ExitUtils.disableSystemExit(); // A21: Ratis would end the process if the port is taken
         try {
             server.start();
             var started = new GroupServer(config, parts, properties, server);
@@ -231,6 +236,18 @@ final class GroupServer implements AutoCloseable {
             server.close();
         } catch (IOException | RuntimeException e) {
             LOG.log(Level.WARNING, "the consensus layer did not stop cleanly", e);
+        }
+        endElectionTimers();
+    }
+
+    /// Ratis stops a follower's election timer first. A candidate or a leader that becomes a follower during the rest
+    /// of the close starts a new one, which only an interrupt ends.
+    private void endElectionTimers() {
+        var all = new Thread[2 * threads.activeCount() + 1];
+        var count = threads.enumerate(all);
+        for (var i = 0; i < count; i++) {
+            var name = all[i].getName();
+            if (name.startsWith(config.nodeId() + "@") && name.endsWith("-FollowerState")) all[i].interrupt();
         }
     }
 

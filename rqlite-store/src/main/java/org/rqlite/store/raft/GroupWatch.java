@@ -4,7 +4,6 @@ package org.rqlite.store.raft;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.Optional;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -144,11 +143,7 @@ final class GroupWatch implements Runnable {
             silence = min(silence.plus(silence), SILENCE_MAX);
             server.slowFirstElection();
         }
-        var members = group.members();
-        var voters = new HashSet<>(members.voters());
-        voters.addAll(members.previousVoters());
-        voters.remove(self);
-        for (var id : voters) {
+        for (var id : group.members().otherVoters(self)) {
             if (redials.hasFailed(id) || (overdue && redials.wasSilent(id))) reconnect(id);
         }
     }

@@ -17,6 +17,7 @@ public final class LocalRaftState implements RaftState {
     private volatile Optional<Group> group = Optional.empty(); // written by the GroupServer alone
     private volatile boolean caughtUp; // has once applied what its log held when it knew a leader first
     private volatile long wanted = Long.MAX_VALUE; // last entry of that, as far as no leader took it back
+    private volatile boolean halted;
 
     /// @param self the id of this node
     public LocalRaftState(String self, AppliedState applied) {
@@ -36,10 +37,19 @@ public final class LocalRaftState implements RaftState {
         group = current;
     }
 
+    /// From now on no leader serves, whatever Ratis believes.
+    void halt() {
+        halted = true;
+    }
+
+    boolean isHalted() {
+        return halted;
+    }
+
     @Override
     public OptionalLong readyTerm() {
         var here = group;
-        if (here.isEmpty()) return OptionalLong.empty();
+        if (here.isEmpty() || halted) return OptionalLong.empty();
         var info = here.get().division().getInfo();
         var term = info.getCurrentTerm();
         var ready =
@@ -62,7 +72,7 @@ public final class LocalRaftState implements RaftState {
     /// has just started, has caught up with that. A node that lags later on still knows whom to ask.
     public Optional<String> servingLeader() {
         var here = group;
-        if (here.isEmpty()) return Optional.empty();
+        if (here.isEmpty() || halted) return Optional.empty();
         var division = here.get().division();
         var term = division.getInfo().getCurrentTerm();
         var leader = Optional.ofNullable(division.getInfo().getLeaderId()).map(Object::toString);

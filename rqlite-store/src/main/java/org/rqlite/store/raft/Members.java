@@ -2,9 +2,11 @@
 package org.rqlite.store.raft;
 
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftPeer;
@@ -68,6 +70,14 @@ public record Members(
     public boolean isLoneVoter(String id) {
         var alone = List.of(id);
         return voters.equals(alone) && (previousVoters.isEmpty() || previousVoters.equals(alone));
+    }
+
+    /// The nodes that one node asks for votes.
+    Set<String> otherVoters(String id) {
+        var ids = new HashSet<>(voters);
+        ids.addAll(previousVoters);
+        ids.remove(id);
+        return ids;
     }
 
     static Members of(RaftConfiguration configuration) {

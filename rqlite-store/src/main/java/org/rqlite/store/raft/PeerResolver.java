@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.store.raft;
 
+import java.lang.System.Logger.Level;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -42,6 +43,7 @@ import org.rqlite.store.dial.SocketSearch;
 /// the thread: Ratis opens a channel on a thread of the server's own group, see [#threads()]. A process with one
 /// node does not depend on that.
 final class PeerResolver extends NameResolverProvider implements AutoCloseable {
+    private static final System.Logger LOG = System.getLogger(PeerResolver.class.getName());
     private static final String SCHEME = "rq";
 
     private final Function<String, Optional<String>> addressOf;
@@ -78,6 +80,11 @@ final class PeerResolver extends NameResolverProvider implements AutoCloseable {
         return threads;
     }
 
+    /// Says who is told if one of those threads dies because the JVM fails.
+    void whenDead(Thread.UncaughtExceptionHandler handler) {
+        threads.dead = handler;
+    }
+
     /// Asks the address book anew for all open channels; after it has changed.
     void refresh() {
         lookups.forEach(Lookup::refresh);
@@ -86,6 +93,7 @@ final class PeerResolver extends NameResolverProvider implements AutoCloseable {
     @Override
     public void close() {
         NameResolverRegistry.getDefaultRegistry().deregister(this);
+        threads.dead = null;
     }
 
     @Override
@@ -106,7 +114,9 @@ final class PeerResolver extends NameResolverProvider implements AutoCloseable {
     @Override
     public @Nullable NameResolver newNameResolver(URI target, NameResolver.Args args) {
         if (!SCHEME.equals(target.getScheme())) return null; // gRPC then asks another provider
-        var asker = NodeThreads.current().orElseGet(() -> askers.getOrDefault(args, this));
+        // the channel first: gRPC's threads serve all nodes, and are in the group of whichever node started them
+        var asker =
+                Optional.ofNullable(askers.get(args)).or(NodeThreads::current).orElse(this);
         askers.put(args, asker);
         return asker.new Lookup(target.getPath().substring(1), args.getServiceConfigParser());
     }
@@ -114,10 +124,21 @@ final class PeerResolver extends NameResolverProvider implements AutoCloseable {
     /// Tells the threads of one node from those of others.
     private static final class NodeThreads extends ThreadGroup {
         private final PeerResolver resolver;
+        private volatile Thread.@Nullable UncaughtExceptionHandler dead;
 
         NodeThreads(PeerResolver resolver) {
             super("raft");
             this.resolver = resolver;
+        }
+
+        /// Ratis ends a division whose log or applier fails, and [GroupWatch] sees that. Its other exceptions come from
+        /// threads that race with a change of role, and the node can go on.
+        @Override
+        public void uncaughtException(Thread thread, Throwable thrown) {
+            var handler = dead;
+            if (handler != null && thrown instanceof VirtualMachineError && !(thrown instanceof StackOverflowError))
+                handler.uncaughtException(thread, thrown);
+            else LOG.log(Level.ERROR, "thread " + thread.getName() + " ended by an exception", thrown);
         }
 
         static Optional<PeerResolver> current() {

@@ -34,6 +34,7 @@ final class RaftCallFilter implements ServerInterceptor {
     private static final String PEERS = "ratis.grpc.RaftServerProtocolService";
     private static final String NODES = "org.rqlite.Peer"; // our own service, which checks its own calls
     static final String VOTE = PEERS + "/requestVote";
+    static final String APPEND = PEERS + "/appendEntries";
 
     private final String self;
     private final Supplier<Optional<VoteFolder>> votes;
@@ -41,6 +42,7 @@ final class RaftCallFilter implements ServerInterceptor {
     private final OpeningGate gate = new OpeningGate();
     private volatile Optional<UUID> open = Optional.empty(); // the group whose messages Ratis takes
     private volatile boolean isQuiet; // once it has logged a message to another group, or has had a group
+    private volatile boolean halted;
 
     /// Told of each call of a leader for a snapshot, before Ratis is. Must not block.
     @FunctionalInterface
@@ -69,6 +71,11 @@ final class RaftCallFilter implements ServerInterceptor {
     void groupIs(Optional<UUID> cluster) {
         if (cluster.isPresent()) isQuiet = true;
         open = cluster;
+    }
+
+    /// From now on the node neither votes nor takes entries (A14).
+    void halt() {
+        halted = true;
     }
 
     @Override
@@ -135,6 +142,10 @@ final class RaftCallFilter implements ServerInterceptor {
         @Override
         public void onMessage(Q message) {
             if (refused) return;
+            if (halted) {
+                refuse("node " + self + " has stopped");
+                return;
+            }
             var meant = addressee(message).orElse(self);
             if (!meant.equals(self)) {
                 refuse("node " + self + " answers at the address of node " + meant);

@@ -13,9 +13,10 @@ import org.rqlite.store.StoreConfig;
 /// @param nodeId unique in the cluster
 /// @param clusterId the group, if the node belongs to one; started if the folder holds it
 /// @param bindHost to listen on
-/// @param bindPort to listen on
+/// @param bindPort to listen on; 0 for a node that has no port
 /// @param times of elections and entries
 /// @param trigger when to take snapshots (S14)
+/// @param memoryBytes the part of the heap that the node may plan with
 public record RaftConfig(
         Path folder,
         Path uploads,
@@ -24,7 +25,8 @@ public record RaftConfig(
         String bindHost,
         int bindPort,
         StoreConfig.Raft times,
-        StoreConfig.Snapshots trigger) {
+        StoreConfig.Snapshots trigger,
+        long memoryBytes) {
     /// Where Ratis keeps log, term and vote of a group.
     ///
     /// @param folder `DATA/raft`

@@ -2,7 +2,6 @@
 package org.rqlite.store.raft;
 
 import java.io.IOException;
-import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -33,6 +32,7 @@ import org.rqlite.store.propose.Proposer;
 import org.rqlite.store.snapshot.FollowerCatchUp;
 import org.rqlite.store.snapshot.SnapshotFetcher;
 import org.rqlite.store.wait.Deadlines;
+import org.rqlite.store.wait.HaltLatch;
 import org.rqlite.store.wait.Polling;
 
 /// One node of the consensus layer: the node-to-node port, the group once the node is in one, and what stands
@@ -40,11 +40,10 @@ import org.rqlite.store.wait.Polling;
 ///
 /// Any thread may ask; with no group every question has an answer: nobody leads, nothing is committed.
 public final class RaftNode implements AutoCloseable {
-    private static final System.Logger LOG = System.getLogger(RaftNode.class.getName());
     private static final Duration REPLICATION_WAIT = Duration.ofSeconds(1); // for entries that were sent
 
     private final RaftConfig config;
-    private final Halt halt;
+    private final HaltLatch halt;
     private final RaftCounters counters;
     private final ClientId self = ClientId.randomId();
     private final RaftPeerId peerId;
@@ -62,9 +61,9 @@ public final class RaftNode implements AutoCloseable {
     private final RaftWatch watch;
     private final ApplyWatch applyWatch = new ApplyWatch();
     private final AtomicBoolean closing = new AtomicBoolean();
-    private volatile boolean leftApplying;
+    private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
 
-    private RaftNode(Parts parts, RaftConfig config, Halt halt) throws IOException {
+    private RaftNode(Parts parts, RaftConfig config, HaltLatch halt) throws IOException {
         this.config = config;
         this.halt = halt;
         this.counters = parts.counters();
@@ -74,12 +73,15 @@ public final class RaftNode implements AutoCloseable {
         var applier = new EntryApplier(
                 parts.database(), new UploadFile(config.uploads()), proposer, parts.clock(), state.applied());
         this.apply = new StateMachine(applier, halt);
+        halt.whenShut(apply::stop);
+        halt.whenShut(state::halt);
         this.catchUp = new FollowerCatchUp(
                 parts.peers().fetcher(),
                 () -> apply.applied().at().index(),
                 () -> apply.told().index());
         var redials = new Redials();
         this.resolver = PeerResolver.register(parts.peers().addressOf(), new VoteGuard(this::votes), redials);
+        resolver.whenDead(halt);
         this.appenders = new Appenders(config.times().commitTimeout());
         this.server = serve(parts);
         this.changes = new MembershipChanges(self, peerId);
@@ -134,11 +136,11 @@ public final class RaftNode implements AutoCloseable {
     ///
     /// @param parts what it is made of
     /// @param config settings
-    /// @param halt ends the process
+    /// @param halt is told when the node is broken
     /// @return the node, to be closed
     /// @throws IOException if the log cannot be opened or the port cannot be bound
     public static RaftNode start(Parts parts, RaftConfig config, Halt halt) throws IOException {
-        return new RaftNode(parts, config, halt);
+        return new RaftNode(parts, config, HaltLatch.of(halt));
     }
 
     /// Adds a check that is run ten times a second until the node is closed, after the checks that were added earlier.
@@ -379,15 +381,19 @@ public final class RaftNode implements AutoCloseable {
         resolver.refresh();
     }
 
-    /// Ends the node as a kill would: what was not applied stays in the log, no snapshot is taken. For tests of
-    /// crashes; then [#close()].
+    /// Ends the node as a kill would: what was not applied stays in the log, no snapshot is taken. Then [#close()].
     public void abandon() {
-        apply.abandon();
+        halt.shut();
     }
 
-    /// Whether [#close()] gave up waiting for the applier, which still uses the database.
-    public boolean hasLeftApplying() {
-        return leftApplying;
+    /// Whether the node has halted or was abandoned: its database may be wrong.
+    public boolean isHalted() {
+        return halt.isShut();
+    }
+
+    /// Completes once log and applier have ended. That is after [#close()] if it gave up waiting for the applier.
+    public CompletableFuture<Boolean> ended() {
+        return ended;
     }
 
     /// Ends the node: takes no more requests, takes a snapshot, stops Ratis. If applying what is committed takes long,
@@ -401,8 +407,9 @@ public final class RaftNode implements AutoCloseable {
         Runnable closeLog = () -> {
             server.close();
             apply.close();
+            ended.complete(true);
         };
-        leftApplying = !ApplyStop.during(closeLog, apply);
+        var _ = ApplyStop.during(closeLog, apply);
         proposer.giveUp("node is stopping");
         resolver.close();
         deadlines.close();
@@ -410,6 +417,8 @@ public final class RaftNode implements AutoCloseable {
     }
 
     private GroupServer serve(Parts parts) throws IOException {
+        var filter = new RaftCallFilter(config.nodeId(), this::votes, catchUp::heard);
+        halt.whenShut(filter::halt);
         try {
             return GroupServer.start(
                     new GroupServer.Parts(
@@ -417,10 +426,12 @@ public final class RaftNode implements AutoCloseable {
                             state,
                             group -> {
                                 counters.logOpens(config.nodeId(), group);
-                                return new RatisStateMachine(self, apply, catchUp, new RoleEvents(), halt);
+                                return new RatisStateMachine(
+                                        self, apply, catchUp, new RoleEvents(counters, proposer), halt);
                             },
                             resolver,
-                            new RaftCallFilter(config.nodeId(), this::votes, catchUp::heard),
+                            filter,
+                            List.of(),
                             parts.peers().service(),
                             appenders,
                             () -> apply.clean().index(),
@@ -444,7 +455,7 @@ public final class RaftNode implements AutoCloseable {
     }
 
     private CompletableFuture<@Nullable Void> append(long number, byte[] entry) throws IOException {
-        var group = server.group().orElseThrow(NotAppendedException::new);
+        var group = server.group().filter(_ -> !isHalted()).orElseThrow(NotAppendedException::new);
         // a loss of leadership after this leaves its fate unknown
         if (!group.division().getInfo().isLeader()) throw new NotAppendedException();
         return group.submit(RaftClientRequest.newBuilder().setClientId(self).setServerId(peerId), number, entry)
@@ -461,24 +472,5 @@ public final class RaftNode implements AutoCloseable {
         return server.group()
                 .filter(group -> group.division().getInfo().isLeader())
                 .orElseThrow(() -> new MembershipException(MembershipException.Kind.NOT_LEADER, "not leader"));
-    }
-
-    private final class RoleEvents implements RatisStateMachine.Events {
-        @Override
-        public void leaderKnown() {
-            counters.leaderKnown();
-        }
-
-        @Override
-        public void leaderReady(long term) {
-            // may come while the constructor still runs: nothing here may need the division
-            LOG.log(Level.INFO, "leads term=" + term);
-        }
-
-        @Override
-        public void notLeader() {
-            LOG.log(Level.INFO, "leads no more");
-            proposer.giveUp("leadership lost while committing log");
-        }
     }
 }

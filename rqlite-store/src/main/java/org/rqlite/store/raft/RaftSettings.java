@@ -34,7 +34,7 @@ public final class RaftSettings {
                 p, config.folder().resolve("removed").toFile());
         GrpcConfigKeys.Server.setHost(p, config.bindHost());
         GrpcConfigKeys.Server.setPort(p, config.bindPort());
-        log(p);
+        log(p, config.memoryBytes());
         limits(p);
         snapshots(p);
         times(p, config.times());
@@ -42,7 +42,7 @@ public final class RaftSettings {
         return p;
     }
 
-    private static void log(RaftProperties p) {
+    private static void log(RaftProperties p, long memoryBytes) {
         // one more entry and one more fsync a round otherwise
         RaftServerConfigKeys.Log.setLogMetadataEnabled(p, false);
         // both would acknowledge what is not on the disk (I1, S13)
@@ -54,11 +54,11 @@ public final class RaftSettings {
         RaftServerConfigKeys.Log.Appender.setBufferByteLimit(p, SizeInBytes.valueOf(RECORD_BYTES_MAX));
         RaftServerConfigKeys.Log.setWriteBufferSize(p, SizeInBytes.valueOf(10 << 20)); // above a record, and 8 bytes
         GrpcConfigKeys.setMessageSizeMax(p, SizeInBytes.valueOf(16 << 20));
-        // the unit of purging (S14); up to three are on the heap
-        var segment = Math.clamp(Runtime.getRuntime().maxMemory() / 32, 8 << 20, 32 << 20);
+        // the unit of purging (S14); the open one and the one before it are on the heap
+        var segment = Math.clamp(memoryBytes / 32, 8 << 20, 16 << 20);
         RaftServerConfigKeys.Log.setSegmentSizeMax(p, SizeInBytes.valueOf(segment));
         RaftServerConfigKeys.Log.setPreallocatedSize(p, SizeInBytes.valueOf(4 << 20));
-        RaftServerConfigKeys.Log.setSegmentCacheNumMax(p, 2);
+        RaftServerConfigKeys.Log.setSegmentCacheNumMax(p, 1);
         RaftServerConfigKeys.Log.setSegmentCacheSizeMax(p, SizeInBytes.valueOf(2L * segment));
         RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(p, true); // or one dead follower stops purging for ever
         RaftServerConfigKeys.Log.setPurgePreservationLogNum(p, ENTRIES_KEPT);

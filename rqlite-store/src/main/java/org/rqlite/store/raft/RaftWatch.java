@@ -6,24 +6,29 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 import org.rqlite.api.Halt;
+import org.rqlite.store.wait.HaltLatch;
 
-/// Looks after the node by time: runs a few short checks ten times a second.
+/// Looks after the node by time: runs a few short checks ten times a second, until the node halts.
 final class RaftWatch implements AutoCloseable {
     private static final Duration TICK = Duration.ofMillis(100);
 
     private final List<Runnable> checks; // copied on write
-    private final Halt halt;
+    private final HaltLatch halt;
     private final Thread thread;
     private volatile boolean closed;
 
-    private RaftWatch(List<Runnable> checks, Halt halt) {
+    private RaftWatch(List<Runnable> checks, HaltLatch halt) {
         this.checks = checks;
         this.halt = halt;
-        this.thread = Thread.ofPlatform().name("raft-watch").daemon().unstarted(this::run);
+        this.thread = Thread.ofPlatform()
+                .name("raft-watch")
+                .daemon()
+                .uncaughtExceptionHandler(halt)
+                .unstarted(this::run);
     }
 
     /// Starts the thread.
-    static RaftWatch start(List<Runnable> checks, Halt halt) {
+    static RaftWatch start(List<Runnable> checks, HaltLatch halt) {
         var watch = new RaftWatch(new CopyOnWriteArrayList<>(checks), halt);
         watch.thread.start();
         return watch;
@@ -45,9 +50,9 @@ final class RaftWatch implements AutoCloseable {
     }
 
     private void run() {
-        while (!closed) {
+        while (!closed && !halt.isShut()) {
             try {
-                checks.forEach(Runnable::run);
+                for (var check : checks) if (!halt.isShut()) check.run();
             } catch (RuntimeException e) {
                 if (!closed) halt.halt(Halt.Reason.DEFECT, "a check of the node failed", e);
             }

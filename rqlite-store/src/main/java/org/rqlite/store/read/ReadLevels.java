@@ -6,6 +6,7 @@ import org.rqlite.api.ConsistencyLevel;
 import org.rqlite.api.DatabaseException;
 import org.rqlite.api.LeaderNotFoundException;
 import org.rqlite.api.NotLeaderException;
+import org.rqlite.api.NotOpenException;
 import org.rqlite.api.NotReadyException;
 import org.rqlite.api.ReadPolicy;
 import org.rqlite.api.StaleReadException;
@@ -53,6 +54,7 @@ public final class ReadLevels {
     /// @return false if it must go through the log instead
     /// @throws DatabaseException if this node cannot meet the policy; nothing was read
     public boolean await(ReadPolicy policy) {
+        if (node.isHalted()) throw new NotOpenException();
         switch (levelHere(policy)) {
             case NONE -> checkFreshness(policy);
             case WEAK, AUTO -> requireReadyLeader();

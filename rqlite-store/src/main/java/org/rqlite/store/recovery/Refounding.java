@@ -110,7 +110,8 @@ public record Refounding(Path dataFolder, Optional<String> nodeId, boolean forei
                 usual.sqlite(),
                 usual.verifyInterval(),
                 usual.slowThreshold(),
-                usual.transactions());
+                usual.transactions(),
+                usual.host());
         try (var store = Store.open(config, halt, InstantSource.system(), new SecureRandom())) {
             store.formation().foundAlone();
             store.services().loads().boot(sink -> copy(database, sink));

@@ -130,6 +130,7 @@ public record Startup(StoreConfig config, Store.Surroundings around, Duration pa
         others.forEach(formation::meet);
         var waiting = waiting();
         while (!formation.isMember() || !formation.knowsLeader()) {
+            if (store.isHalted()) throw new StoreException("the node has stopped while it was joining its cluster");
             var reason = "waiting for a leader among the nodes at " + String.join(",", addresses);
             for (var address : others) {
                 var outcome = formation.join(address, JOIN_MAX);

@@ -25,8 +25,7 @@ import org.rqlite.store.room.RoomRules;
 /// One call of the transaction that holds the reservation, in the draft. If the draft was taken away, the call first
 /// makes it anew from the pending commits and the transcript (T2). One thread at a time.
 final class DraftedCall implements AutoCloseable {
-    // of all calls together, since slow clients keep theirs; small results are always let through
-    private static final long RESULT_BYTES_MAX = Runtime.getRuntime().maxMemory() / 4;
+    // such results are always let through
     private static final long RESULT_BYTES_SMALL = 64 << 10;
     private static final int INTERRUPT = 9; // SQLite's codes
     private static final int FULL = 13;
@@ -41,13 +40,15 @@ final class DraftedCall implements AutoCloseable {
     private @Nullable Failed fatal;
 
     /// @param resultBytes that all calls hold
+    /// @param resultBytesMax for all calls together, since slow clients keep theirs
     record Parts(
             Drafts drafts,
             Reservations reservations,
             RoomRules room,
             Duration writeBudget,
             TransactionCounters counters,
-            AtomicLong resultBytes) {}
+            AtomicLong resultBytes,
+            long resultBytesMax) {}
 
     /// How an attempt has ended.
     enum Progress {
@@ -106,7 +107,7 @@ final class DraftedCall implements AutoCloseable {
             var digest = new Digest(step.check().rowid(), null).of(result);
             var size = step.isExpected() ? 0 : digest.size();
             resultBytes += size;
-            if (parts.resultBytes().addAndGet(size) > RESULT_BYTES_MAX && resultBytes > RESULT_BYTES_SMALL) {
+            if (parts.resultBytes().addAndGet(size) > parts.resultBytesMax() && resultBytes > RESULT_BYTES_SMALL) {
                 fatal = new Failed(
                         NO_MEMORY,
                         "the node has no memory for the results: read fewer rows at once, or read them before the first write");

@@ -46,7 +46,6 @@ public final class Transactions implements TransactionHome, AutoCloseable {
     static final int OPEN_MAX = 1024;
     static final long TRANSCRIPT_BYTES_MAX = 64 << 20;
 
-    private static final long BYTES_MAX = Runtime.getRuntime().maxMemory() / 8;
     private static final long WAIT_NANOS_MAX = Duration.ofDays(1).toNanos();
     private static final int TOO_BIG = 18; // SQLite's code
     private static final String ENDED = "stopped: the transaction has ended";
@@ -55,6 +54,7 @@ public final class Transactions implements TransactionHome, AutoCloseable {
     private final Map<String, Transaction> open = new ConcurrentHashMap<>();
     private final Semaphore places = new Semaphore(OPEN_MAX);
     private final AtomicLong bytes = new AtomicLong(); // of all transcripts
+    private final long bytesMax;
     private final SecureRandom random = new SecureRandom();
     private final TransactionCounters counters;
     private final Reservations reservations;
@@ -81,6 +81,8 @@ public final class Transactions implements TransactionHome, AutoCloseable {
 
     public Transactions(Parts parts) {
         this.parts = parts;
+        var memoryBytes = parts.config().host().memoryBytes();
+        bytesMax = memoryBytes / 8;
         var engine = parts.engine();
         var budget = parts.config().sqlite().writeBudget();
         counters = new TransactionCounters(parts.metrics());
@@ -96,8 +98,8 @@ public final class Transactions implements TransactionHome, AutoCloseable {
                         .orElse(0L),
                 budget);
         pinned = new PinnedCalls(engine, counters);
-        var drafting =
-                new DraftedCall.Parts(engine.drafts(), reservations, parts.room(), budget, counters, new AtomicLong());
+        var drafting = new DraftedCall.Parts(
+                engine.drafts(), reservations, parts.room(), budget, counters, new AtomicLong(), memoryBytes / 4);
         drafted = new DraftedCalls(drafting, pinned, parts.halt());
         commits = new Commits(parts.raft(), drafting, drafted);
         parts.metrics()
@@ -212,17 +214,17 @@ public final class Transactions implements TransactionHome, AutoCloseable {
         }
         transaction.listed.show(request, () -> state(transaction));
         var size = Steps.bytes(request.statements());
-        if (transaction.bytes + size > Math.min(TRANSCRIPT_BYTES_MAX, BYTES_MAX)) {
+        if (transaction.bytes + size > Math.min(TRANSCRIPT_BYTES_MAX, bytesMax)) {
             transaction.endsAs(Ending.FAILED);
             results.failed(
                     TOO_BIG,
-                    "the statements of the transaction exceed " + (Math.min(TRANSCRIPT_BYTES_MAX, BYTES_MAX) >> 20)
+                    "the statements of the transaction exceed " + (Math.min(TRANSCRIPT_BYTES_MAX, bytesMax) >> 20)
                             + " MB: split it; nothing was written");
             return Served.LOCALLY;
         }
         charge(transaction, size);
         try {
-            if (bytes.get() > BYTES_MAX)
+            if (bytes.get() > bytesMax)
                 throw OverloadedException.busy(
                         "open transactions take all the memory that this node has for them; try again later");
             runSteps(transaction, request, patience, results);

@@ -140,7 +140,7 @@ public final class Deadlines implements AutoCloseable {
     private static void come(Deadline deadline) {
         try {
             deadline.come();
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) { // in a heap that an application shares, memory may lack for a moment
             LOG.log(Level.ERROR, "a wait could not be ended, the others can", e);
         }
     }

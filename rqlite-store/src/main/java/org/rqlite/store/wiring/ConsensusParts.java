@@ -51,8 +51,9 @@ record ConsensusParts(
         var logged = new LoggedRecord(config.dataFolder().resolve("raft"), self::cluster, applied);
         var book = new AddressBook(self::cluster, logged::current);
         var handler = new PeerRequestHandler(self, config.identity().version(), new PeerCounters(around.metrics()));
-        var client = PeerClient.open(self::greeting, PeerLimits.DEFAULT, around.route(), around.security());
-        var service = PeerService.of(handler, PeerLimits.DEFAULT, around.security());
+        var limits = PeerLimits.of(config.host().memoryBytes());
+        var client = PeerClient.open(self::greeting, limits, around.route(), around.security());
+        var service = PeerService.of(handler, limits, around.security());
         try {
             var peers = new RaftNode.Peers(
                     service::install,
@@ -89,6 +90,7 @@ record ConsensusParts(
                 config.addresses().bindHost(),
                 config.addresses().bindPort(),
                 config.raft(),
-                config.snapshots());
+                config.snapshots(),
+                config.host().memoryBytes());
     }
 }

@@ -73,7 +73,7 @@ final class PeerRequestHandler implements PeerHandler {
 
     @Override
     public boolean isMember(Greeting node) {
-        var now = open;
+        var now = parts();
         var id = node.member().id();
         return now != null
                 && now.raft().members().contains(id)
@@ -87,14 +87,14 @@ final class PeerRequestHandler implements PeerHandler {
 
     @Override
     public boolean isVoter(Greeting node) {
-        var now = open;
+        var now = parts();
         return now != null
                 && now.raft().members().voters().contains(node.member().id());
     }
 
     @Override
     public boolean displacesVoter(Greeting node) {
-        var now = open;
+        var now = parts();
         if (now == null) return false; // and nobody joins
         var newcomer = node.member();
         if (isVoter(node) && !isMember(node)) return true;
@@ -106,7 +106,7 @@ final class PeerRequestHandler implements PeerHandler {
     @Override
     public Answer answer(Greeting from, Question question) {
         counters.asked(question);
-        var now = open;
+        var now = parts();
         if (now == null) return new Answer.Refused("store not open");
         return now.membership().answer(from, question).orElseGet(() -> ofTheLog(now, from, question));
     }
@@ -136,7 +136,7 @@ final class PeerRequestHandler implements PeerHandler {
 
     @Override
     public CompletableFuture<Answer> answering(Greeting from, Question question) {
-        var now = open;
+        var now = parts();
         if (now != null && question instanceof Question.Term) {
             counters.asked(question);
             return CompletableFuture.completedFuture(ofTheLog(now, from, question));
@@ -171,15 +171,21 @@ final class PeerRequestHandler implements PeerHandler {
     @Override
     public HeldSnapshot snapshot(Greeting from) throws IOException {
         counters.askedForSnapshot();
-        var now = open;
+        var now = parts();
         if (now == null) throw new IOException("store not open");
         if (!now.folder().hold().isPresent()) now.raft().takeSnapshot(FIRST_SNAPSHOT); // of a young cluster
         now.folder().damage().suspect(); // the receiver would refuse a damaged file again and again
         return now.folder().hold().take();
     }
 
-    private Open opened() {
+    /// A node that has halted answers as one that is not open yet (A14).
+    private @Nullable Open parts() {
         var now = open;
+        return now == null || now.raft().isHalted() ? null : now;
+    }
+
+    private Open opened() {
+        var now = parts();
         if (now == null) throw new NotOpenException();
         return now;
     }

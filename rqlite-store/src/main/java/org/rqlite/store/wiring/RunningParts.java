@@ -37,15 +37,17 @@ record RunningParts(
         ClusterView cluster,
         Verifier verifier,
         Services services) {
-    /// Starts all parts. If that fails, the consensus layer and the port are closed again.
+    /// Starts all parts. If that fails, those that were started are closed again.
     ///
     /// @throws IOException if the disk fails or the port is in use
     static RunningParts start(StoreConfig config, StorageParts parts, Store.Surroundings around) throws IOException {
         var random = new SplittableRandom(around.random().nextLong()); // first: later the proposer owns that generator
         var consensus = ConsensusParts.start(config, parts, around);
+        LocalParts local = null;
+        ClusterMembership membership = null;
         try {
-            var local = LocalParts.of(config, parts, consensus, around);
-            var membership = ClusterMembership.start(new ClusterMembership.Parts(
+            local = LocalParts.of(config, parts, consensus, around);
+            membership = ClusterMembership.start(new ClusterMembership.Parts(
                     parts.self(),
                     consensus.book(),
                     consensus.logged()::current,
@@ -57,8 +59,10 @@ record RunningParts(
                     around.metrics()));
             return serve(config, parts, around, consensus, local, membership);
         } catch (IOException | RuntimeException e) {
-            consensus.raft().close();
+            if (local != null) local.transactions().close();
+            if (membership != null) membership.close();
             consensus.service().close();
+            consensus.raft().close();
             consensus.client().close();
             throw e;
         }

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.random.RandomGenerator;
 import org.rqlite.engine.log.ConnectionState;
 import org.rqlite.engine.log.ReplicatedRecord.Member;
@@ -26,6 +27,7 @@ import org.rqlite.store.disk.LogFolder;
 import org.rqlite.store.disk.LogTail;
 import org.rqlite.store.disk.NodeFile;
 import org.rqlite.store.disk.Recovered;
+import org.rqlite.store.disk.RejoinFile;
 import org.rqlite.store.disk.StoppedDatabase;
 import org.rqlite.store.founding.EntryState;
 import org.rqlite.store.founding.FoundingFile;
@@ -53,32 +55,44 @@ record StorageParts(FolderLock lock, Self self, DatabaseFolder folder, Applied r
         var lock = FolderLock.take(data);
         try {
             new FolderExchange(data).finish();
+            if (config.addresses().isAlone()) refuseMemberOfOthers(config);
             check(config);
             // first, because the WAL may be what has filled the disk
             new StoppedDatabase(data.resolve("db")).discardWal(new FolderChecks(data).log());
-            var folder = DatabaseFolder.open(data, FaultPoints.configured());
-            SqliteEngine.keepTemporaryFilesIn(DatabaseFolder.temporary(data));
+            return open(config, around, lock, DatabaseFolder.open(data, FaultPoints.configured()));
+        } catch (IOException | RuntimeException | Error e) {
+            lock.close();
+            throw e;
+        }
+    }
+
+    private static StorageParts open(
+            StoreConfig config, Store.Surroundings around, FolderLock lock, DatabaseFolder folder) throws IOException {
+        var data = config.dataFolder();
+        SqliteEngine engine = null;
+        try {
+            if (!config.host().shared()) SqliteEngine.keepTemporaryFilesIn(DatabaseFolder.temporary(data));
             var node = finishDropping(data, identify(config, around.random()));
             var recovered = recover(config, node, folder, around);
-            var state = recovered
-                    .record()
-                    .map(record -> record.connection())
-                    .orElse(ConnectionState.founding(config.foreignKeys()));
-            var engine = SqliteDatabase.open(engineConfig(config, folder), state, folder);
-            recovered.record().ifPresent(record -> engine.raise(record.featureLevel()));
+            var record = recovered.record();
+            var state = record.map(known -> known.connection()).orElse(ConnectionState.founding(config.foreignKeys()));
+            engine = SqliteDatabase.open(engineConfig(config, folder), state, folder);
+            if (record.isPresent()) engine.raise(record.get().featureLevel());
             if (recovered.at().index() >= 0) folder.checkInBackground(around.halt());
             return new StorageParts(lock, self(config, node, engine.sqliteVersion()), folder, recovered, engine);
-        } catch (IOException | RuntimeException e) {
-            lock.close();
+        } catch (IOException | RuntimeException | Error e) {
+            if (engine != null) engine.close();
+            folder.close();
             throw e;
         }
     }
 
     /// Closes what is open, in the order in which nothing is written any more.
     void close() throws IOException {
-        engine.close();
-        folder.close();
-        lock.close();
+        try (lock) {
+            engine.close();
+            folder.close();
+        }
     }
 
     /// @param sqliteVersion empty while no database is open
@@ -103,7 +117,7 @@ record StorageParts(FolderLock lock, Self self, DatabaseFolder folder, Applied r
         var id = config.identity().nodeId();
         return id.isPresent()
                 ? NodeFile.startAs(config.dataFolder(), id.get(), random)
-                : NodeFile.start(config.dataFolder(), config.addresses().raftAddress(), random);
+                : NodeFile.start(config.dataFolder(), config.addresses().defaultId(), random);
     }
 
     /// Finishes the deletion of a group whose founding is dead, before the group could vote (F6).
@@ -114,6 +128,22 @@ record StorageParts(FolderLock lock, Self self, DatabaseFolder folder, Applied r
         if (entry.filter(found -> found.state() == EntryState.DROPPED).isEmpty()) return node;
         new LogFolder(RaftConfig.logFolder(data.resolve("raft"), cluster.get())).deleteGroup();
         return node.leave(data);
+    }
+
+    /// Without a port such a node would never have a leader, or would leave the others behind without their knowing.
+    private static void refuseMemberOfOthers(StoreConfig config) throws IOException {
+        var known = KnownCluster.of(config);
+        var others = new ArrayList<>(new RejoinFile(config.dataFolder()).read());
+        others.addAll(known.record()
+                .map(record -> record.members().stream()
+                        .filter(member -> !member.id().equals(known.nodeId()))
+                        .map(Member::raftAddress)
+                        .toList())
+                .orElseGet(known::others));
+        if (others.isEmpty()) return;
+        throw new StoreException(("the data directory %s belongs to a cluster with other nodes, at %s: give this node"
+                        + " its node-to-node address, or remove the others from the cluster first")
+                .formatted(config.dataFolder(), String.join(",", others)));
     }
 
     private static void check(StoreConfig config) throws IOException {
@@ -149,11 +179,14 @@ record StorageParts(FolderLock lock, Self self, DatabaseFolder folder, Applied r
     private static EngineConfig engineConfig(StoreConfig config, DatabaseFolder folder) {
         var usual = EngineConfig.of(folder.databaseFile());
         return new EngineConfig(
-                folder.databaseFile(),
-                config.sqlite().readers(),
-                usual.readQueueSizeMax(),
-                config.sqlite().lengthMax(),
-                config.sqlite().mmap(),
-                usual.readTimeMax());
+                        folder.databaseFile(),
+                        config.sqlite().readers(),
+                        usual.readQueueSizeMax(),
+                        config.sqlite().lengthMax(),
+                        // an I/O error in a mapped file would end the application's JVM
+                        config.sqlite().mmap() && !config.host().shared(),
+                        usual.readTimeMax())
+                .with(new EngineConfig.Memory(
+                        config.host().memoryBytes(), config.host().shared()));
     }
 }

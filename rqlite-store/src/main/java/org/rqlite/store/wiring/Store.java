@@ -21,6 +21,8 @@ import org.rqlite.api.Peer;
 import org.rqlite.api.Services;
 import org.rqlite.api.metrics.Metrics;
 import org.rqlite.engine.sqlite.BrokenDatabaseException;
+import org.rqlite.engine.sqlite.DriverVersion;
+import org.rqlite.engine.sqlite.SqliteEngine;
 import org.rqlite.security.PeerSecurity;
 import org.rqlite.store.LogEnd;
 import org.rqlite.store.StoreConfig;
@@ -30,6 +32,7 @@ import org.rqlite.store.disk.DataFolderException;
 import org.rqlite.store.raft.RaftNode;
 import org.rqlite.store.status.StoreGauges;
 import org.rqlite.store.status.StoreReport;
+import org.rqlite.store.wait.HaltLatch;
 
 /// One node's data: a SQLite database that changes only through a replicated log.
 ///
@@ -58,7 +61,8 @@ public final class Store implements DiagnosticSource, AutoCloseable {
     /// once. It may not be ready to serve yet, see [org.rqlite.api.Cluster#readiness].
     ///
     /// @param config where and how
-    /// @param halt ends the process when going on could give wrong answers
+    /// @param halt is told once when going on could give wrong answers, maybe before this returns. If it returns,
+    ///     the store serves nobody and writes nothing any more, and is to be closed by [#abandon()].
     /// @param clock stamps writes
     /// @param random source of ids and seeds; from now on the store's alone
     /// @return the open store
@@ -72,7 +76,7 @@ public final class Store implements DiagnosticSource, AutoCloseable {
 
     /// What a store meets outside of its folder.
     ///
-    /// @param halt ends the process
+    /// @param halt is told when the store is broken
     /// @param clock stamps writes
     /// @param random source of ids and seeds
     /// @param metrics of the node; the store adds its own, so they serve one store
@@ -86,20 +90,42 @@ public final class Store implements DiagnosticSource, AutoCloseable {
             Metrics metrics,
             UnaryOperator<String> route,
             Consumer<String> opening,
-            PeerSecurity security) {}
+            PeerSecurity security) {
+        private Surroundings with(Halt other) {
+            return new Surroundings(other, clock, random, metrics, route, opening, security);
+        }
+    }
 
-    /// The same for a store whose work is counted.
+    /// Checks that the application has brought the sqlite-jdbc that this version was built with. To be called before
+    /// a store that shares its process is opened.
+    ///
+    /// @throws StoreException if it is another; the message says how to pin the version
+    public static void checkSqliteDriver() {
+        var mismatch = DriverVersion.mismatch();
+        if (mismatch.isPresent()) throw new StoreException(mismatch.get());
+    }
+
+    /// Loads SQLite's native library, which a store would otherwise do as it opens.
+    ///
+    /// @throws StoreException as [#checkSqliteDriver()]
+    public static void loadSqlite() {
+        checkSqliteDriver();
+        SqliteEngine.loadLibrary();
+    }
+
+    /// Opens a store whose work is counted.
     ///
     /// @param config where and how
-    /// @param around what it meets outside of its folder
+    /// @param given what it meets outside of its folder
     /// @return the open store
     /// @throws StoreException as above
-    public static Store open(StoreConfig config, Surroundings around) {
+    public static Store open(StoreConfig config, Surroundings given) {
+        var around = given.with(HaltLatch.of(given.halt()));
         try {
             var parts = StorageParts.open(config, around);
             try {
                 return start(config, parts, around);
-            } catch (IOException | RuntimeException e) {
+            } catch (IOException | RuntimeException | Error e) {
                 parts.close();
                 throw e;
             }
@@ -113,9 +139,16 @@ public final class Store implements DiagnosticSource, AutoCloseable {
 
     /// What this node does for its clients. To be asked for again at each use.
     ///
-    /// @return once the store is closed, what says so
+    /// @return once the store is closed or has halted, what says so
     public Services services() {
-        return closed.get() ? notOpen(running.cluster().self(), () -> "") : running.services();
+        return closed.get() || node.isHalted() ? notOpen(running.cluster().self(), () -> "") : running.services();
+    }
+
+    /// Whether the store has halted or was abandoned.
+    ///
+    /// @return true for good
+    public boolean isHalted() {
+        return node.isHalted();
     }
 
     /// What a node answers that has no open store.
@@ -195,12 +228,19 @@ public final class Store implements DiagnosticSource, AutoCloseable {
         stopSteps().leave();
     }
 
+    RaftNode raft() {
+        return node;
+    }
+
     private StopSteps stopSteps() {
         return new StopSteps(services().cluster(), formation()::stage, config.ending());
     }
 
-    /// Closes the store without applying further entries or taking a snapshot, as a kill would. For tests of crashes.
-    void crash() {
+    /// Closes the store without applying further entries or taking a snapshot, as a kill would. The next start
+    /// recovers from the log. It takes a few seconds at most and frees the data directory. If SQLite is within one
+    /// long call of a function, the directory is freed when that call returns. Not for the thread that reports a
+    /// halt. May be called twice, and after [#close()].
+    public void abandon() {
         node.abandon();
         close();
     }
@@ -212,11 +252,13 @@ public final class Store implements DiagnosticSource, AutoCloseable {
     public void close() {
         if (!closed.compareAndSet(false, true)) return;
         running.close();
-        if (node.hasLeftApplying()) {
-            // closing the database would wait for it; the next start recovers as after a kill
-            LOG.log(Level.WARNING, "SQLite cannot be interrupted, the database stays open until the process ends");
-            return;
-        }
+        // closing the database would wait for the applier; the next start recovers as after a kill
+        if (!node.ended().isDone())
+            LOG.log(Level.WARNING, "SQLite cannot be interrupted, the database stays open until the statement ends");
+        var _ = node.ended().thenRun(this::closeStorage);
+    }
+
+    private void closeStorage() {
         try {
             parts.close();
         } catch (IOException e) {
@@ -228,7 +270,7 @@ public final class Store implements DiagnosticSource, AutoCloseable {
         var store = new Store(config, parts, RunningParts.start(config, parts, around));
         try {
             var alone = store.node.members().isLoneVoter(parts.self().id());
-            if (alone && !store.running.membership().awaitRecord()) {
+            if (alone && !store.running.membership().awaitRecord() && !store.node.isHalted()) {
                 LOG.log(Level.WARNING, "no leader yet, the cluster's settings are not known");
             }
             new StoreGauges(

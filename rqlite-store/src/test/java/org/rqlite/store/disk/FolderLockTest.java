@@ -12,9 +12,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.rqlite.store.FileLocks;
 
 class FolderLockTest {
     @TempDir
@@ -36,12 +40,32 @@ class FolderLockTest {
     void stillHoldsTheLockAfterASecondTryInThisProcess() throws Exception {
         try (var _ = FolderLock.take(folder)) {
             assertThatThrownBy(() -> FolderLock.take(folder)).isInstanceOf(DataFolderException.class);
+            assertThat(FolderLock.holder(folder))
+                    .contains(String.valueOf(ProcessHandle.current().pid()));
 
             var child = child(folder);
 
             assertThat(child.inputReader().readLine())
                     .contains("in use by process " + ProcessHandle.current().pid());
             assertThat(child.waitFor(20, TimeUnit.SECONDS)).isTrue();
+        }
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void ofThreadsThatTryAtOnceOneGetsTheLockAndKeepsIt() throws Exception {
+        try (var threads = Executors.newFixedThreadPool(4)) {
+            for (var round = 0; round < 200; round++) {
+                Callable<FolderLock> taking = () -> FolderLock.take(folder);
+                var won = threads.invokeAll(Collections.nCopies(4, taking)).stream()
+                        .filter(attempt -> attempt.state() == Future.State.SUCCESS)
+                        .toList();
+
+                assertThat(won).hasSize(1);
+                try (var _ = won.getFirst().resultNow()) {
+                    assertThat(FileLocks.on(folder.resolve("lock"))).isNotEmpty();
+                }
+            }
         }
     }
 

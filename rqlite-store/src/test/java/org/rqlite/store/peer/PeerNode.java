@@ -158,7 +158,8 @@ public final class PeerNode implements AutoCloseable {
                     Duration.ofSeconds(30),
                     forward,
                     stall,
-                    Duration.ofSeconds(10));
+                    Duration.ofSeconds(10),
+                    PeerLimits.DEFAULT.rowBytesMax());
         }
     }
 

@@ -50,7 +50,8 @@ final class FollowerOfTest implements AutoCloseable {
                 "127.0.0.1",
                 port,
                 StoreConfig.Raft.DEFAULT,
-                new StoreConfig.Snapshots(Duration.ofSeconds(10), 1000, 1 << 20));
+                new StoreConfig.Snapshots(Duration.ofSeconds(10), 1000, 1 << 20),
+                1L << 30);
         resolver = PeerResolver.register(_ -> Optional.empty(), new VoteGuard(Optional::empty));
         server = GroupServer.start(
                 new GroupServer.Parts(
@@ -59,6 +60,7 @@ final class FollowerOfTest implements AutoCloseable {
                         _ -> new Applying(),
                         resolver,
                         new RaftCallFilter(ID, Optional::empty, (_, _) -> {}),
+                        List.of(),
                         NoPeers.SERVICE,
                         new Appenders(Duration.ofSeconds(1)),
                         () -> -1,

@@ -52,7 +52,8 @@ class RaftCallFilterTest {
                 "127.0.0.1",
                 port,
                 StoreConfig.Raft.DEFAULT,
-                new StoreConfig.Snapshots(Duration.ofSeconds(10), 1000, 1 << 20));
+                new StoreConfig.Snapshots(Duration.ofSeconds(10), 1000, 1 << 20),
+                1L << 30);
         var database = new ListDatabase();
         node = RaftNode.start(
                 new RaftNode.Parts(

@@ -327,6 +327,7 @@ class RaftNodeTest {
                 "127.0.0.1",
                 port,
                 StoreConfig.Raft.DEFAULT,
-                new StoreConfig.Snapshots(Duration.ofMillis(100), 1000, 1 << 20));
+                new StoreConfig.Snapshots(Duration.ofMillis(100), 1000, 1 << 20),
+                1L << 30);
     }
 }

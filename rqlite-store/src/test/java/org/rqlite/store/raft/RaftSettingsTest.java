@@ -23,7 +23,8 @@ class RaftSettingsTest {
             "127.0.0.1",
             0,
             StoreConfig.Raft.DEFAULT,
-            new StoreConfig.Snapshots(Duration.ofSeconds(1), 1, 1));
+            new StoreConfig.Snapshots(Duration.ofSeconds(1), 1, 1),
+            1L << 30);
 
     /// However long it was away: a day has less than a million attempts.
     @ParameterizedTest

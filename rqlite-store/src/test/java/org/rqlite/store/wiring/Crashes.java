@@ -6,6 +6,13 @@ public final class Crashes {
     private Crashes() {}
 
     public static void crash(Store store) {
-        store.crash();
+        store.abandon();
+    }
+
+    /// Has the thread die that looks after a store.
+    public static void killWatch(Store store) {
+        store.raft().watch(() -> {
+            throw new OutOfMemoryError("of the test");
+        });
     }
 }
