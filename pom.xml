@@ -43,6 +43,7 @@
     <module>rqlite-server</module>
     <module>rqlite-jdbc</module>
     <module>rqlite-flyway</module>
+    <module>rqlite-embedded</module>
     <module>packaging</module>
     <module>rqlite-it</module>
     <module>rqlite-bench</module>
@@ -93,6 +94,8 @@
 
     <!-- of the published pom -->
     <flatten.mode>oss</flatten.mode>
+    <!-- a module of third-party/ has no sources to document, and publishes that folder's README in this phase -->
+    <readme.phase>none</readme.phase>
 
     <!-- jacoco fills argLine; the modules under test that load native code are named in test.native -->
     <argLine/>
@@ -168,6 +171,16 @@
       <dependency>
         <groupId>org.rqlite</groupId>
         <artifactId>rqlite-flyway</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.rqlite</groupId>
+        <artifactId>rqlite-testcontainers</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.rqlite</groupId>
+        <artifactId>rqlite-embedded</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -489,6 +502,11 @@
         <version>${testcontainers.version}</version>
       </dependency>
       <dependency>
+        <groupId>org.testcontainers</groupId>
+        <artifactId>testcontainers-jdbc</artifactId>
+        <version>${testcontainers.version}</version>
+      </dependency>
+      <dependency>
         <groupId>org.openjdk.jmh</groupId>
         <artifactId>jmh-core</artifactId>
         <version>${jmh.version}</version>
@@ -795,8 +813,9 @@
               <quiet>true</quiet>
               <!-- the compiler has checked the comments -->
               <doclint>none</doclint>
-              <!-- a provider exports nothing -->
-              <additionalOptions>--show-packages=all --show-module-contents=all</additionalOptions>
+              <!-- rqlite-server gives the compiler no release -->
+              <release>25</release>
+              <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
             </configuration>
             <executions>
               <execution>
@@ -804,6 +823,26 @@
                 <goals>
                   <goal>jar</goal>
                 </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-jar-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>readme</id>
+                <phase>${readme.phase}</phase>
+                <goals>
+                  <goal>jar</goal>
+                </goals>
+                <configuration>
+                  <classifier>javadoc</classifier>
+                  <classesDirectory>${project.basedir}/..</classesDirectory>
+                  <includes>
+                    <include>README.md</include>
+                  </includes>
+                </configuration>
               </execution>
             </executions>
           </plugin>

@@ -30,6 +30,10 @@
       <artifactId>rqlite-jdbc</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.rqlite</groupId>
+      <artifactId>rqlite-embedded</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.openjdk.jmh</groupId>
       <artifactId>jmh-core</artifactId>
     </dependency>

@@ -13,7 +13,7 @@
   <artifactId>rqlite-bom</artifactId>
   <packaging>pom</packaging>
   <name>rqlite versions</name>
-  <description>The versions of all that others may use: the API, and the discovery modes, each of which works alone.</description>
+  <description>The versions of all published jars.</description>
 
   <properties>
     <flatten.mode>bom</flatten.mode>
@@ -64,7 +64,83 @@
       </dependency>
       <dependency>
         <groupId>org.rqlite</groupId>
+        <artifactId>rqlite-embedded</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.rqlite</groupId>
+        <artifactId>rqlite-testcontainers</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.rqlite</groupId>
+        <artifactId>rqlite-storage-file</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.rqlite</groupId>
+        <artifactId>rqlite-storage-gcs</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.rqlite</groupId>
+        <artifactId>rqlite-storage-s3</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <!-- what the jars above stand on; they have no API for other programs -->
+      <dependency>
+        <groupId>org.rqlite</groupId>
+        <artifactId>rqlite-backup</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.rqlite</groupId>
+        <artifactId>rqlite-engine</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.rqlite</groupId>
+        <artifactId>rqlite-formation</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.rqlite</groupId>
+        <artifactId>rqlite-http</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.rqlite</groupId>
+        <artifactId>rqlite-security</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.rqlite</groupId>
+        <artifactId>rqlite-server</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.rqlite</groupId>
+        <artifactId>rqlite-store</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.rqlite</groupId>
+        <artifactId>rqlite-thirdparty-aws</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.rqlite</groupId>
+        <artifactId>rqlite-thirdparty-bcrypt</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.rqlite</groupId>
         <artifactId>rqlite-thirdparty-jetcd</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.rqlite</groupId>
+        <artifactId>rqlite-thirdparty-ratis</artifactId>
         <version>${project.version}</version>
       </dependency>
     </dependencies>

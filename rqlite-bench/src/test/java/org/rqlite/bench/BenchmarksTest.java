@@ -30,6 +30,8 @@ class BenchmarksTest {
                         "ApplyBenchmark.groupsOf1",
                         "ApplyBenchmark.groupsOf16",
                         "ApplyBenchmark.groupsOf128",
+                        "EmbeddedReadBenchmark.pointRead",
+                        "EmbeddedStartBenchmark.start",
                         "EntryCodecBenchmark.encode",
                         "EntryCodecBenchmark.encodeAndDecode",
                         "JsonReaderBenchmark.driver",
