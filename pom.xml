@@ -44,6 +44,7 @@
     <module>rqlite-jdbc</module>
     <module>rqlite-flyway</module>
     <module>rqlite-embedded</module>
+    <module>rqlite-testcontainers</module>
     <module>packaging</module>
     <module>rqlite-it</module>
     <module>rqlite-bench</module>

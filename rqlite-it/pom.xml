@@ -19,8 +19,8 @@
     <jacoco.skip>true</jacoco.skip> <!-- no classes of its own to report on -->
     <test.forks>2</test.forks>
     <!-- of nodes that live for seconds, whose compilers would take half of the machine: the first one late, not the second one,
-         nothing compiled beforehand from the AOT cache's profiles or by warming up, and the cache where it asks to be -->
-    <test.nodes>${test.jit} -Drqlite.warm-up=false -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining -XX:ArchiveRelocationMode=0 -XX:Tier3InvocationThreshold=1000 -XX:Tier3MinInvocationThreshold=500 -XX:Tier3CompileThreshold=5000</test.nodes>
+         nothing compiled beforehand from the AOT cache's profiles, and the cache where it asks to be -->
+    <test.nodes>${test.jit} -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining -XX:ArchiveRelocationMode=0 -XX:Tier3InvocationThreshold=1000 -XX:Tier3MinInvocationThreshold=500 -XX:Tier3CompileThreshold=5000</test.nodes>
   </properties>
 
   <dependencies>
@@ -43,12 +43,22 @@
     </dependency>
     <dependency>
       <groupId>org.rqlite</groupId>
+      <artifactId>rqlite-embedded</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.rqlite</groupId>
       <artifactId>rqlite-disco-testkit</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.rqlite</groupId>
       <artifactId>rqlite-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.rqlite</groupId>
+      <artifactId>rqlite-testcontainers</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -42,7 +42,8 @@ final class ContainerEngine implements AutoCloseable {
 
     /// The same on a machine's network of its own, where containers have names and ports.
     static ContainerEngine startApart(Path folder) throws IOException {
-        return start(folder, "ip link set lo up && ");
+        // the machine's resolver cannot be reached from there, and a question to it would wait for seconds
+        return start(folder, "ip link set lo up && ", "--dns=127.0.0.1", "--dns-search=.", "--dns-opt=ndots:0");
     }
 
     private static ContainerEngine start(Path folder, String before, String... options) throws IOException {
@@ -72,7 +73,8 @@ final class ContainerEngine implements AutoCloseable {
         return new ContainerEngine(daemon, docker, folder);
     }
 
-    private static String host(Path folder) {
+    /// The address of the engine that has its files in this folder.
+    static String host(Path folder) {
         return "unix://" + folder.resolve("socket");
     }
 

@@ -34,29 +34,44 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.rqlite.embedded.EmbeddedNode;
 import org.rqlite.it.TestNode;
 import org.rqlite.testkit.Eventually;
 
-/// What the statements and the metadata of the driver do beyond sqlite-jdbc, against one node.
+/// What the statements and the metadata of the driver do beyond sqlite-jdbc, against a server and in an embedded node.
+@ParameterizedClass
+@ValueSource(booleans = {false, true})
 class JdbcObjectsIT {
     private static final String NUMBERS = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n) ";
     private static TestNode node;
+    private static EmbeddedNode embedded;
 
+    private final boolean isEmbedded;
     private Connection connection;
     private Statement statement;
+
+    JdbcObjectsIT(boolean isEmbedded) {
+        this.isEmbedded = isEmbedded;
+    }
 
     @BeforeAll
     static void start(@TempDir Path temp) {
         node = new TestNode(temp.resolve("data")).start();
+        embedded = EmbeddedNode.start(temp.resolve("embedded"));
     }
 
     @AfterAll
     static void stop() {
         node.close();
+        embedded.close();
     }
 
-    private static Connection connect() throws SQLException {
-        return DriverManager.getConnection("jdbc:rqlite://" + node.api());
+    private Connection connect() throws SQLException {
+        return isEmbedded
+                ? embedded.dataSource().getConnection()
+                : DriverManager.getConnection("jdbc:rqlite://" + node.api());
     }
 
     @BeforeEach

@@ -83,7 +83,7 @@ enum ArchitectureRule {
 
     THE_DRIVER_STAYS_IN_ITS_PACKAGE(noClasses()
             .that()
-            .resideOutsideOfPackages("org.rqlite.engine.sqlite..", "org.rqlite.jdbc..")
+            .resideOutsideOfPackages("org.rqlite.engine.sqlite..", "org.rqlite.jdbc..", "org.rqlite.embedded..")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("org.sqlite..", "java.sql..")),

@@ -19,10 +19,12 @@ class ArchitectureTest {
                     "org.rqlite.disco.dnssrv",
                     "org.rqlite.disco.etcd",
                     "org.rqlite.backup",
+                    "org.rqlite.embedded",
                     "org.rqlite.engine",
                     "org.rqlite.formation",
                     "org.rqlite.jdbc",
                     "org.rqlite.store",
+                    "org.rqlite.testcontainers",
                     "org.rqlite.http",
                     "org.rqlite.server");
 

@@ -34,19 +34,22 @@ final class ModuleRules {
                 .toList();
     }
 
-    /// Its exported packages, separated by spaces.
+    /// The packages that it exports to all, separated by spaces.
     static String exported(ModuleDescriptor module) {
         return module.exports().stream()
+                .filter(exports -> !exports.isQualified())
                 .map(ModuleDescriptor.Exports::source)
                 .sorted()
                 .collect(Collectors.joining(" "));
     }
 
-    /// Whether nobody gets in but through what it exports to all.
+    /// Whether nobody gets in but through what it exports to all. The embedded node may (ADR 0021).
     static boolean isClosed(ModuleDescriptor module) {
         return !module.isOpen()
                 && module.opens().isEmpty()
-                && module.exports().stream().noneMatch(ModuleDescriptor.Exports::isQualified);
+                && module.exports().stream()
+                        .flatMap(exports -> exports.targets().stream())
+                        .allMatch("org.rqlite.embedded"::equals);
     }
 
     /// Providers by service, as a module.

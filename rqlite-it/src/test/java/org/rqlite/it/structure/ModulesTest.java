@@ -38,6 +38,7 @@ class ModulesTest {
                         "org.rqlite.disco.dnssrv",
                         "org.rqlite.disco.etcd",
                         "org.rqlite.backup",
+                        "org.rqlite.embedded",
                         "org.rqlite.engine",
                         "org.rqlite.formation",
                         "org.rqlite.http",
@@ -58,6 +59,7 @@ class ModulesTest {
     @CsvSource({
         "org.rqlite.api, ''",
         "org.rqlite.jdbc, java.sql",
+        "org.rqlite.embedded, java.sql java.management org.rqlite.api org.rqlite.formation org.rqlite.http org.rqlite.jdbc org.rqlite.security org.rqlite.server org.rqlite.store",
         "org.rqlite.engine, org.rqlite.api org.xerial.sqlitejdbc java.sql jdk.management",
         "org.rqlite.security, org.rqlite.api org.rqlite.thirdparty.bcrypt tools.jackson.core java.naming",
         "org.rqlite.store, org.rqlite.api org.rqlite.security org.rqlite.engine org.rqlite.thirdparty.ratis",
@@ -98,6 +100,7 @@ class ModulesTest {
         "org.rqlite.backup, org.rqlite.backup",
         "org.rqlite.http, org.rqlite.http",
         "org.rqlite.jdbc, org.rqlite.jdbc",
+        "org.rqlite.embedded, org.rqlite.embedded",
         "org.rqlite.security, org.rqlite.security",
         "org.rqlite.server, ''"
     })
@@ -116,6 +119,7 @@ class ModulesTest {
                 "org.rqlite.disco.dnssrv",
                 "org.rqlite.disco.etcd",
                 "org.rqlite.backup",
+                "org.rqlite.embedded",
                 "org.rqlite.engine",
                 "org.rqlite.formation",
                 "org.rqlite.store",
@@ -147,6 +151,7 @@ class ModulesTest {
         var path = entry.toString().replace('\\', '/');
         var jar = entry.getFileName().toString();
         if (path.contains("/rqlite-it/") || path.contains("testkit")) return false; // tests
+        if (path.contains("rqlite-testcontainers")) return false; // has no descriptor
         return (jar.startsWith("rqlite-") && jar.endsWith(".jar")) || path.endsWith("/target/classes");
     }
 

@@ -74,7 +74,7 @@ class SourceRulesTest {
         // the testkit listens to what the product says
         return MAIN.and(path -> !path.contains("/org/rqlite/server/logging/") && !path.startsWith("rqlite-testkit/"))
                 // JDBC has it in the signature of getParentLogger
-                .and(path -> !path.matches(".*/org/rqlite/jdbc/Rqlite(Driver|DataSource)\\.java"));
+                .and(path -> !path.matches(".*/(RqliteDriver|RqliteDataSource|LocalDataSource)\\.java"));
     }
 
     @Test
