@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
-# shellcheck shell=sh disable=SC2034,SC2086 # for the script that sources it; lists of process ids
-# Sourced in the folder of an example. Starts three nodes of the launcher $1 with their data in target/, and sets $url
-# to their JDBC URL and $free_port to one more port. They end with the script, as do the processes in $started.
+# shellcheck shell=sh disable=SC2034 # for the script that sources it
+# Sourced after outside.sh. Starts three nodes of the launcher $1 with their data in target/, and sets $url
+# to their JDBC URL and $free_port to one more port. They end with the script.
 launcher=$1
 # shellcheck disable=SC2046 # a list
 set -- $("$JAVA_HOME/bin/java" ../FreePorts.java 7)
@@ -9,8 +9,6 @@ join=127.0.0.1:$4,127.0.0.1:$5,127.0.0.1:$6
 url=jdbc:rqlite://127.0.0.1:$1,127.0.0.1:$2,127.0.0.1:$3
 ports="$1 $2 $3"
 free_port=$7
-started=
-trap 'kill $started 2>/dev/null || true; wait' EXIT
 
 mkdir -p target
 for port in $ports; do
