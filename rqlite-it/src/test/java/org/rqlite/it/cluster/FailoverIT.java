@@ -24,12 +24,14 @@ class FailoverIT {
         var ready = new ArrayList<Duration>();
         var killed = new ArrayList<Duration>();
         var stopped = new ArrayList<Duration>();
+        var early = 0;
         try (var cluster = TestCluster.create(ClusterSpec.of(3))) {
             ready.add(untilReady(cluster));
             cluster.leader().execute("CREATE TABLE t (a)");
             for (var round = 0; round < ROUNDS; round++) {
                 var leader = cluster.leader();
                 killed.add(untilNextWrite(cluster, leader, () -> cluster.crash(leader)));
+                if (cluster.leader().log().contains("were reset: starting an election")) early++;
                 cluster.restart(leader);
                 var next = cluster.leader();
                 stopped.add(untilNextWrite(cluster, next, next::askToStop));
@@ -43,6 +45,7 @@ class FailoverIT {
         report("leader asked to stop to next acknowledged write", stopped);
         assertThat(median(ready)).isLessThan(Duration.ofSeconds(10));
         assertThat(median(killed)).isLessThan(Duration.ofSeconds(4));
+        assertThat(early).as("elections that did not wait for the timeout").isPositive();
         assertThat(median(stopped)).isLessThan(Duration.ofSeconds(1));
     }
 

@@ -52,6 +52,7 @@ public final class RaftNode implements AutoCloseable {
     private final Proposer proposer;
     private final PeerResolver resolver;
     private final Appenders appenders;
+    private final EarlyElection election;
     private final GroupServer server;
     private final MembershipChanges changes;
     private final Deadlines deadlines = Deadlines.start("raft-deadlines");
@@ -83,6 +84,7 @@ public final class RaftNode implements AutoCloseable {
         this.resolver = PeerResolver.register(parts.peers().addressOf(), new VoteGuard(this::votes), redials);
         resolver.whenDead(halt);
         this.appenders = new Appenders(config.times().commitTimeout());
+        this.election = new EarlyElection(config, state, resolver.threads());
         this.server = serve(parts);
         this.changes = new MembershipChanges(self, peerId);
         this.groups = new GroupWatch(new GroupWatch.Parts(server, config.nodeId(), apply, catchUp, redials, halt));
@@ -402,6 +404,7 @@ public final class RaftNode implements AutoCloseable {
     public void close() {
         if (!closing.compareAndSet(false, true)) return;
         watch.close();
+        election.close();
         proposer.close();
         Polling.until(() -> !proposer.hasEntriesInFlight(), REPLICATION_WAIT);
         Runnable closeLog = () -> {
@@ -431,7 +434,7 @@ public final class RaftNode implements AutoCloseable {
                             },
                             resolver,
                             filter,
-                            List.of(),
+                            List.of(new EarlyElectionCalls(election)),
                             parts.peers().service(),
                             appenders,
                             () -> apply.clean().index(),
