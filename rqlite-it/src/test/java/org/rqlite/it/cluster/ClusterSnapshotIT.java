@@ -34,7 +34,7 @@ class ClusterSnapshotIT {
         }
     }
 
-    /// More than the two segments of 32 MB in which the log is kept at least.
+    /// More than the two segments of 16 MB in which the log is kept at least.
     ///
     /// `-Drqlite.catchup-megabytes=1024 -Drqlite.catchup-writes=200000` for the long form.
     @Test

@@ -57,7 +57,7 @@ final class CommitAppender extends GrpcLogAppender {
         var request = super.newAppendEntriesRequest(callId, heartbeat);
         if (request != null) {
             if (atOnce) asked = !request.hasPreviousLog(); // such a one tells nothing
-            return request;
+            return request.toBuilder().clearCommitInfos().build(); // for clients of Ratis, of which there are none
         }
         var due = isAnswering() && sinceSentMillis() >= afterMillis;
         if (!isBehind() || !(atOnce || due)) return request; // nothing to send

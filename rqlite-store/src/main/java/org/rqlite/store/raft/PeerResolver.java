@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apache.ratis.thirdparty.io.grpc.Attributes;
 import org.apache.ratis.thirdparty.io.grpc.CallOptions;
 import org.apache.ratis.thirdparty.io.grpc.Channel;
@@ -56,7 +57,8 @@ final class PeerResolver extends NameResolverProvider implements AutoCloseable {
 
     private PeerResolver(Function<String, Optional<String>> addressOf, List<ClientInterceptor> calls) {
         this.addressOf = addressOf;
-        this.calls = calls;
+        this.calls = Stream.concat(Stream.of(new DirectReplies(threads)), calls.stream())
+                .toList();
     }
 
     /// Registers a resolver with gRPC, for this JVM, until it is closed.

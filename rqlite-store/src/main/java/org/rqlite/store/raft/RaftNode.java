@@ -60,6 +60,7 @@ public final class RaftNode implements AutoCloseable {
     private final GroupWatch groups;
     private final SnapshotRequests snapshots;
     private final RaftWatch watch;
+    private final CommitBatching batching = new CommitBatching(System::nanoTime);
     private final ApplyWatch applyWatch = new ApplyWatch();
     private final AtomicBoolean closing = new AtomicBoolean();
     private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
@@ -361,6 +362,11 @@ public final class RaftNode implements AutoCloseable {
         appenders.tell(follower);
     }
 
+    /// Notes that somebody reads here, so that a follower applies each entry as soon as it can.
+    public void noteRead() {
+        batching.read();
+    }
+
     /// Waits until an entry is applied here; returns whether it is.
     ///
     /// @param index of the entry
@@ -434,7 +440,7 @@ public final class RaftNode implements AutoCloseable {
                             },
                             resolver,
                             filter,
-                            List.of(new EarlyElectionCalls(election)),
+                            List.of(new EarlyElectionCalls(election), batching),
                             parts.peers().service(),
                             appenders,
                             () -> apply.clean().index(),

@@ -55,6 +55,7 @@ public final class ReadLevels {
     /// @throws DatabaseException if this node cannot meet the policy; nothing was read
     public boolean await(ReadPolicy policy) {
         if (node.isHalted()) throw new NotOpenException();
+        node.noteRead();
         switch (levelHere(policy)) {
             case NONE -> checkFreshness(policy);
             case WEAK, AUTO -> requireReadyLeader();
