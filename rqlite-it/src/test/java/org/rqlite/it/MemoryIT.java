@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
@@ -17,12 +18,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.rqlite.testkit.Eventually;
 
 /// Large answers and hostile bodies on a small heap (I10).
 @Tag("full")
@@ -121,6 +124,36 @@ class MemoryIT {
         }
     }
 
+    /// Entries live long enough to reach the old generation, which has room for all of these.
+    @Test
+    void deadLogEntriesDoNotFillALargeHeap() throws Exception {
+        try (var node = new TestNode(temp.resolve("data")).start("-Xmx2g")) {
+            node.execute("CREATE TABLE t (k PRIMARY KEY, v)");
+            var before = mostMemoryMegabytes(node);
+            var write = "[[\"REPLACE INTO t VALUES (1, length(?))\", \"" + "x".repeat(500_000) + "\"]]";
+
+            for (var times = 0; times < 1000; times++) {
+                assertThat(node.client().send("/db/execute", write).body()).contains("rows_affected");
+            }
+
+            assertThat(mostMemoryMegabytes(node) - before).isLessThan(250); // of 500
+        }
+    }
+
+    @Test
+    void memoryIsGivenBackAfterTheLargestRequest() {
+        try (var node = new TestNode(temp.resolve("data")).start("-Xmx2g")) {
+            node.execute("CREATE TABLE t (a)");
+            var row = "[\"INSERT INTO t VALUES (length(?))\", \"" + "x".repeat(1000) + "\"]";
+            var body = "[" + String.join(",", Collections.nCopies(60_000, row)) + "]";
+
+            assertThat(node.client().send("/db/execute", body).body()).contains("\"last_insert_id\":60000");
+
+            Eventually.await(
+                    Duration.ofMinutes(1), "memory is given back", () -> memoryMegabytes(node, "VmRSS:") < 400);
+        }
+    }
+
     /// What `docs/operating/container.md` calls the least.
     @Test
     void halfAGigabyteIsEnoughToServeBackUpAndLoad() throws Exception {
@@ -150,14 +183,16 @@ class MemoryIT {
         }
     }
 
-    private static long mostMemoryMegabytes(TestNode node) throws IOException {
+    private static long mostMemoryMegabytes(TestNode node) {
         return memoryMegabytes(node, "VmHWM:");
     }
 
-    private static long memoryMegabytes(TestNode node, String key) throws IOException {
+    private static long memoryMegabytes(TestNode node, String key) {
         try (var lines = Files.lines(Path.of("/proc/" + node.pid() + "/status"))) {
             var most = lines.filter(line -> line.startsWith(key)).findFirst().orElseThrow();
             return Long.parseLong(most.replaceAll("\\D", "")) / 1024;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

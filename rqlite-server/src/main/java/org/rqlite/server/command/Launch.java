@@ -29,7 +29,7 @@ import org.rqlite.server.node.Plugins;
 import org.rqlite.server.node.ServerConfig;
 import org.rqlite.server.node.StartException;
 import org.rqlite.server.process.ExitCode;
-import org.rqlite.server.process.IdleHeap;
+import org.rqlite.server.process.HeapKeeper;
 import org.rqlite.server.process.Profiles;
 import org.rqlite.server.process.StopSignals;
 import org.rqlite.server.process.StoppableStart;
@@ -157,7 +157,7 @@ public record Launch(List<String> arguments, PrintStream output, PrintStream err
 
     private static void runNode(CommandLine line, Node.Surroundings surroundings, StopRequest stop) {
         try (var _ = Profiles.start(line);
-                var _ = IdleHeap.start()) {
+                var _ = HeapKeeper.start()) {
             var started = StoppableStart.run(() -> Node.start(line, surroundings), stop);
             if (started.isEmpty()) return;
             try (var node = started.get()) {
