@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """A database goes from three nodes to MinIO, and from there into three empty nodes. Needs minio on the PATH."""
 import argparse, json, os, sqlite3, subprocess, tempfile, time
-from cluster import Cluster, free_port, http
+from cluster import Cluster, free_port, http, memory_mb
 
 def until(condition, seconds=900):
     end = time.monotonic() + seconds
@@ -25,8 +25,7 @@ def said(cluster, text):
     return [line.strip() for node in cluster.nodes for line in open(node.log) if text in line]
 
 def peaks(cluster):
-    def peak(node):
-        return next(int(line.split()[1]) for line in open(f"/proc/{node.p.pid}/status") if line.startswith("VmHWM")) // 1024
+    def peak(node): return int(memory_mb(node.p, "VmHWM"))
     leader = cluster.leader()
     return f"peak_rss_mb leader={peak(leader)} followers={[peak(node) for node in cluster.nodes if node is not leader]}"
 
