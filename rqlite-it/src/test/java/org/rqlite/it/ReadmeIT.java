@@ -8,13 +8,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rqlite.it.cluster.SqlClient;
 import org.rqlite.testkit.Eventually;
 import org.rqlite.testkit.Ports;
 
-/// The README's sessions in a shell, as written: each command must print what the README shows below it.
+/// The README's sessions in a shell and its programs, as written: each must print what the README shows.
 class ReadmeIT {
     private static final Path README = Path.of(System.getProperty("basedir", ""), "..", "README.md");
     private static final String CLUSTER = "## Three nodes";
@@ -34,6 +35,54 @@ class ReadmeIT {
                 assertThat(session.run(step.command())).as(step.command()).isEqualTo(step.output());
             }
         }
+    }
+
+    @Test
+    void theThreeWaysPrintWhatTheReadmeShows() throws Exception {
+        var heading = "## Three ways to use it";
+        var programs = Pattern.compile("(?s)```java\n(.*?)```")
+                .matcher(String.join("\n", section(heading)))
+                .results()
+                .map(block -> block.group(1))
+                .toList();
+        assertThat(programs).hasSize(2);
+        assertThat(steps(heading)).hasSize(1);
+        try (var node = new TestNode(temp.resolve("data")).start()) {
+            var session = new Session(temp).connectTo(node.httpPort());
+            var step = steps(heading).getFirst();
+            assertThat(session.run(step.command())).isEqualTo(step.output());
+
+            for (var program : programs) {
+                var shown = program.replaceFirst("(?s).*// (.*?)\n.*", "$1");
+                assertThat(java(program.replace("localhost:4001", node.api()))).containsExactly(shown);
+            }
+        }
+    }
+
+    /// Runs statements as a program, which must end by itself, and returns its standard output.
+    private List<String> java(String statements) throws Exception {
+        Files.writeString(
+                temp.resolve("Main.java"),
+                "import java.sql.*; import org.rqlite.embedded.*; void main() throws Exception {" + statements + "}");
+        var process = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        "Main.java")
+                .directory(temp.toFile())
+                .redirectOutput(temp.resolve("out").toFile())
+                .redirectError(temp.resolve("error").toFile())
+                .start();
+        try {
+            assertThat(process.waitFor(2, TimeUnit.MINUTES)).isTrue();
+            assertThat(process.exitValue())
+                    .as("%s", Files.readString(temp.resolve("error")))
+                    .isZero();
+        } finally {
+            process.destroyForcibly();
+        }
+        return Files.readAllLines(temp.resolve("out"));
     }
 
     @Test
