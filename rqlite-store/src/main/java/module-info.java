@@ -24,4 +24,6 @@ module org.rqlite.store {
     // for gRPC, to find nodes by their addresses
     provides org.apache.ratis.thirdparty.io.grpc.NameResolverProvider with
             org.rqlite.store.peer.AddressResolver;
+    provides org.apache.ratis.thirdparty.io.grpc.LoadBalancerProvider with
+            org.rqlite.store.peer.PickFirst;
 }

@@ -100,6 +100,7 @@ final class Channels implements AutoCloseable {
                 NettyChannelBuilder.forTarget(AddressResolver.target(address)).usePlaintext();
         security.dialing().ifPresent(tls -> builder.useTransportSecurity().sslContext(new TlsDialing(tls)));
         return builder.directExecutor() // our listeners only pass on
+                .defaultLoadBalancingPolicy(PickFirst.POLICY)
                 .disableRetry() // a write goes out once (S9)
                 .maxInboundMessageSize(PeerLimits.MESSAGE_BYTES_MAX)
                 .flowControlWindow(FLOW_WINDOW_BYTES)

@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 import org.rqlite.api.disco.HostPort;
 import org.rqlite.store.dial.SharedSearches;
 import org.rqlite.store.dial.SocketSearch;
+import org.rqlite.store.peer.PickFirst;
 
 /// Finds where a node is now: Ratis knows peers by logical addresses `rq:///node-id` only, since it can never
 /// change an address once used (A8).
@@ -192,7 +193,7 @@ final class PeerResolver extends NameResolverProvider implements AutoCloseable {
         }
 
         private void tell(List<InetSocketAddress> sockets) {
-            var config = parser.parseServiceConfig(Map.of());
+            var config = parser.parseServiceConfig(Map.of("loadBalancingPolicy", PickFirst.POLICY));
             // a channel keeps its first authority, but a certificate must name where the node is now
             var host = Attributes.newBuilder()
                     .set(EquivalentAddressGroup.ATTR_AUTHORITY_OVERRIDE, getServiceAuthority())

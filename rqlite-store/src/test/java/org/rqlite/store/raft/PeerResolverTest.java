@@ -3,6 +3,9 @@ package org.rqlite.store.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -41,7 +44,7 @@ class PeerResolverTest {
 
             addresses.put("n1", "127.0.0.1:" + second.number());
 
-            assertThat(Polling.until(() -> call.status("a.B/c").startsWith("UNIMPLEMENTED"), Duration.ofSeconds(20)))
+            assertThat(Polling.until(() -> isAnswered(call), Duration.ofSeconds(20)))
                     .isTrue();
         }
     }
@@ -56,8 +59,38 @@ class PeerResolverTest {
 
             addresses.put("n1", "localhost:" + port.number());
 
-            assertThat(Polling.until(() -> call.status("a.B/c").startsWith("UNIMPLEMENTED"), Duration.ofSeconds(20)))
+            assertThat(Polling.until(() -> isAnswered(call), Duration.ofSeconds(20)))
                     .isTrue();
+        }
+    }
+
+    /// As when a container is replaced: its name has no address for a moment, while a handshake is still under way.
+    @Test
+    void aConnectionThatWasGivenUpDoesNotDisturbTheNextOne() throws IOException {
+        try (var resolver = PeerResolver.register(name -> Optional.ofNullable(addresses.get(name)), CALLS);
+                var old = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                var next = TestPort.open();
+                var call = GrpcCall.to(PeerResolver.address("n1"))) {
+            addresses.put("n1", "127.0.0.1:" + old.getLocalPort());
+            var first = call.send("a.B/c", new byte[0]);
+            old.setSoTimeout(20_000);
+            try (var handshake = old.accept()) {
+                addresses.remove("n1");
+                resolver.refresh();
+                assertThat(first.join()).startsWith("UNAVAILABLE");
+                addresses.put("n1", "127.0.0.1:" + next.number());
+                resolver.refresh();
+                assertThat(Polling.until(() -> isAnswered(call), Duration.ofSeconds(20)))
+                        .isTrue();
+
+                handshake.shutdownOutput();
+                handshake.setSoTimeout(20_000);
+                handshake.getInputStream().readAllBytes(); // until gRPC has closed it
+            }
+
+            assertThat(Polling.until(() -> !isAnswered(call), Duration.ofMillis(500)))
+                    .as("a call fails")
+                    .isFalse();
         }
     }
 
@@ -67,5 +100,9 @@ class PeerResolverTest {
                 var call = GrpcCall.to(PeerResolver.address("n9"))) {
             assertThat(call.status("a.B/c")).isEqualTo("UNAVAILABLE no address known for node n9");
         }
+    }
+
+    private static boolean isAnswered(GrpcCall call) {
+        return call.status("a.B/c").startsWith("UNIMPLEMENTED");
     }
 }
