@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rqlite.store.wait.Polling;
 
-/// How followers learn what is committed when no further entry follows. A heartbeat would tell them after many
+/// How followers learn of entries and commits when no further entry follows. A heartbeat would tell them after many
 /// seconds here.
 @Tag("full")
 class CommitNewsTest {
@@ -38,9 +38,28 @@ class CommitNewsTest {
             var leader = cluster.leader();
             var committed = leader.execute("INSERT INTO t VALUES (1, 'a')");
             for (var follower : cluster.followers()) {
+                follower.node().noteRead();
                 leader.node().tellCommit(follower.id);
 
                 assertThat(appliesSoon(follower, committed.index())).isTrue();
+            }
+        }
+    }
+
+    @Test
+    void aSpareFollowerStepsInWithoutAHeartbeat() {
+        try (var cluster = cluster(LATE)) {
+            var leader = cluster.leader();
+            for (var round = 0; round < 10; round++) {
+                for (var i = 0; i < 20; i++) leader.execute("REPLACE INTO t VALUES (1, 'burst')");
+                var link = cluster.link(leader, cluster.followers().get(round % 2));
+                link.cut();
+                var begun = System.nanoTime();
+
+                leader.execute("REPLACE INTO t VALUES (1, 'needs the other follower')");
+
+                assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(SOON);
+                link.heal();
             }
         }
     }

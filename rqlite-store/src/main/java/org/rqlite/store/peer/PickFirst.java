@@ -15,7 +15,8 @@ import org.apache.ratis.thirdparty.io.grpc.util.ForwardingSubchannel;
 /// gRPC's policy `pick_first`, made to ignore the connections that it has given up. Found by gRPC as a service.
 ///
 /// When a name has no address, gRPC gives its connection up, but lets it go on for five seconds. If that connection
-/// then succeeds or fails, gRPC's own policy takes this for the state of the next one, and all later calls hang or fail.
+/// then succeeds or fails, gRPC's own policy takes this for the state of the next one, and all later calls hang or
+/// fail.
 public final class PickFirst extends LoadBalancerProvider {
     /// The name by which a channel chooses this policy.
     public static final String POLICY = "rqlite_pick_first";

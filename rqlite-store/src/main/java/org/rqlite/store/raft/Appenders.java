@@ -12,12 +12,13 @@ import org.apache.ratis.server.leader.LogAppender;
 
 /// The appenders of a leader, by follower. Any thread.
 final class Appenders {
-
+    private final Confirmations confirmations;
     private final Duration commitAfter;
     private final Map<String, CommitAppender> byFollower = new ConcurrentHashMap<>(); // of the latest leadership
 
     /// @param commitAfter how long a follower may not know of a commit
-    Appenders(Duration commitAfter) {
+    Appenders(String self, Duration commitAfter) {
+        this.confirmations = new Confirmations(self);
         this.commitAfter = commitAfter;
     }
 
@@ -28,7 +29,8 @@ final class Appenders {
     }
 
     LogAppender of(RaftServer.Division division, LeaderState leader, FollowerInfo follower) {
-        var appender = new CommitAppender(division, leader, follower, commitAfter);
+        confirmations.forget(follower.getId().toString());
+        var appender = new CommitAppender(division, leader, follower, commitAfter, confirmations);
         byFollower.put(follower.getId().toString(), appender);
         return appender;
     }

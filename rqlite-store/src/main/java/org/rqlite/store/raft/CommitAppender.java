@@ -19,20 +19,37 @@ import org.jspecify.annotations.Nullable;
 /// follower would stay behind for half a heartbeat, and a linearizable read there would wait as long. It takes half
 /// a processor for ten seconds once a follower is lost, looking all the time whether the next heartbeat is due. And it
 /// wakes three or four times for an entry, once to send it and else for nothing.
+///
+/// A follower that the last majority did not need gets its entries in batches, unless it serves linearizable reads.
 final class CommitAppender extends GrpcLogAppender {
+    private static final long BATCH_MILLIS = 10;
+    private static final long READ_NANOS = Duration.ofSeconds(1).toNanos(); // without batches, after a read
+
+    private final Confirmations confirmations;
+    private final AtomicLong confirmed = new AtomicLong(-1); // the last index that was noted there
     private final long afterMillis;
     private final LatchedSignal signal = new LatchedSignal();
     private final AtomicLong wanted = new AtomicLong(-1); // by the follower, when it last refused a heartbeat
     private volatile boolean asked; // to tell at once; any thread
+    private volatile boolean spare;
+    private volatile long batchEndNanos = System.nanoTime(); // written by the appender's thread
+    private volatile long readEndNanos = System.nanoTime();
 
     /// @param after how long a follower may not know of a commit
-    CommitAppender(RaftServer.Division division, LeaderState leader, FollowerInfo follower, Duration after) {
+    CommitAppender(
+            RaftServer.Division division,
+            LeaderState leader,
+            FollowerInfo follower,
+            Duration after,
+            Confirmations confirmations) {
         super(division, leader, follower);
+        this.confirmations = confirmations;
         this.afterMillis = Math.max(1, after.toMillis());
     }
 
     /// Has the follower told at once if it does not know of all that is committed. Any thread.
     void tell() {
+        readEndNanos = System.nanoTime() + READ_NANOS;
         if (!isBehind()) return;
         asked = true; // Ratis's own trigger is lost if a request is just leaving
         notifyLogAppender();
@@ -41,7 +58,16 @@ final class CommitAppender extends GrpcLogAppender {
     /// Wakes the appender if it has something to send. Any thread: Ratis calls this at each answer and each commit.
     @Override
     public void notifyLogAppender() {
+        var index = getFollower().getMatchIndex();
+        if (confirmed.getAndAccumulate(index, Math::max) < index)
+            spare = confirmations.note(
+                    getFollowerId().toString(), index, Members.of(getServer().getRaftConf()));
         if (asked || shouldSendAppendEntries()) super.notifyLogAppender();
+    }
+
+    @Override
+    public boolean hasAppendEntries() {
+        return !isGathering() && super.hasAppendEntries();
     }
 
     @Override
@@ -52,10 +78,13 @@ final class CommitAppender extends GrpcLogAppender {
     @Override
     public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
             throws RaftLogIOException {
+        if (!heartbeat && isGathering() && !shouldSendAppendEntries()) return null; // nothing to send yet
         var atOnce = asked;
         asked = false; // before the commit index is read, so that who asks later is not forgotten
         var request = super.newAppendEntriesRequest(callId, heartbeat);
         if (request != null) {
+            if (request.getEntriesCount() > 0)
+                batchEndNanos = System.nanoTime() + Math.min(BATCH_MILLIS, afterMillis) * 1_000_000;
             if (atOnce) asked = !request.hasPreviousLog(); // such a one tells nothing
             return request.toBuilder().clearCommitInfos().build(); // for clients of Ratis, of which there are none
         }
@@ -68,8 +97,16 @@ final class CommitAppender extends GrpcLogAppender {
         return super.newAppendEntriesRequest(callId, true);
     }
 
+    /// Entries that are gathered wake nobody, and the follower may become spare during the wait. So each wait ends with
+    /// the batch.
     @Override
     public long getWaitTimeMs() {
+        var batchMillis = Math.ceilDiv(batchEndNanos - System.nanoTime(), 1_000_000); // first, since it may just end
+        var wait = untilDueMillis();
+        return batchMillis > 0 ? Math.min(wait, batchMillis) : wait;
+    }
+
+    private long untilDueMillis() {
         var wait = super.getWaitTimeMs();
         // without a connection Ratis does not wait, also if there is nothing to send
         if (wait <= 0 && !hasAppendEntries()) wait = Math.max(0, getHeartbeatWaitTimeMs());
@@ -86,6 +123,12 @@ final class CommitAppender extends GrpcLogAppender {
         var isRepeated =
                 requestFirstIndex == RaftLog.INVALID_LOG_INDEX && wanted.getAndSet(replyNextIndex) == replyNextIndex;
         return isRepeated ? replyNextIndex : super.getNextIndexForInconsistency(requestFirstIndex, replyNextIndex);
+    }
+
+    private boolean isGathering() {
+        if (!spare) return false;
+        var now = System.nanoTime();
+        return now - batchEndNanos < 0 && now - readEndNanos >= 0;
     }
 
     private boolean isBehind() {

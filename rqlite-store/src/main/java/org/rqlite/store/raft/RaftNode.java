@@ -84,7 +84,7 @@ public final class RaftNode implements AutoCloseable {
         var redials = new Redials();
         this.resolver = PeerResolver.register(parts.peers().addressOf(), new VoteGuard(this::votes), redials);
         resolver.whenDead(halt);
-        this.appenders = new Appenders(config.times().commitTimeout());
+        this.appenders = new Appenders(config.nodeId(), config.times().commitTimeout());
         this.election = new EarlyElection(config, state, resolver.threads());
         this.server = serve(parts);
         this.changes = new MembershipChanges(self, peerId);

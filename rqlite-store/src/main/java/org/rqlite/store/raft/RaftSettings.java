@@ -126,6 +126,8 @@ public final class RaftSettings {
         RaftServerConfigKeys.Notification.setNoLeaderTimeout(p, seconds(5));
         RaftServerConfigKeys.Rpc.setSlownessTimeout(p, seconds(10));
         RaftServerConfigKeys.Log.Appender.setRetryPolicy(p, ASKED_AGAIN);
+        // by default a follower gets one message a millisecond at most, and so one client a thousand writes a second
+        RaftServerConfigKeys.Log.Appender.setWaitTimeMin(p, TimeDuration.ZERO);
     }
 
     private static TimeDuration of(Duration duration) {

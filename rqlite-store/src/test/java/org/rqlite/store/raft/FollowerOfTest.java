@@ -62,7 +62,7 @@ final class FollowerOfTest implements AutoCloseable {
                         new RaftCallFilter(ID, Optional::empty, (_, _) -> {}),
                         List.of(),
                         NoPeers.SERVICE,
-                        new Appenders(Duration.ofSeconds(1)),
+                        new Appenders(ID, Duration.ofSeconds(1)),
                         () -> -1,
                         Optional.empty()),
                 config);
