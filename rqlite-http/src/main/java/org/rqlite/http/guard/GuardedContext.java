@@ -26,10 +26,9 @@ record GuardedContext(
         DataWriter dataWriter,
         ExecutorService executor)
         implements ConnectionContext {
-    static GuardedContext ofHttp1(ConnectionContext helidon, ClientConnection connection) {
+    static GuardedContext ofHttp1(ConnectionContext helidon, ClientConnection connection, DataWriter writer) {
         var heads = new RequestHeads(helidon.dataReader(), connection::awaitWatch);
-        return new GuardedContext(
-                helidon, Optional.of(heads), DataReader.create(heads), helidon.dataWriter(), helidon.executor());
+        return new GuardedContext(helidon, Optional.of(heads), DataReader.create(heads), writer, helidon.executor());
     }
 
     static GuardedContext ofHttp2(ConnectionContext helidon, FrameReader frames, ExecutorService executor) {

@@ -46,7 +46,9 @@ final class UndecidedConnection implements ServerConnection, InterruptableTask<V
             // no end of a line would come, and both sides would wait
             throw client.refuse("Client sent an HTTPS request to an HTTP server.");
         } else {
-            serve(protocols.http1().connection(GuardedContext.ofHttp1(context, client)), limit);
+            var socket = client.channel().socket();
+            var writer = protocols.tls().isPresent() ? context.dataWriter() : new PieceWriter(socket);
+            serve(protocols.http1().connection(GuardedContext.ofHttp1(context, client, writer)), limit);
         }
     }
 
