@@ -2,9 +2,12 @@
 package org.rqlite.it;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStreamWriter;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -20,6 +23,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -120,6 +124,26 @@ class MemoryIT {
                             .body())
                     .contains("string or blob too big: this node reads values of up to");
 
+            assertServes(node);
+        }
+    }
+
+    /// The euro sign doubles the size of a text in Java.
+    @ParameterizedTest
+    @ValueSource(strings = {"x", "€"})
+    void theSmallestNodeRefusesToLoadAStatementWithoutAnEndI10(String character) throws Exception {
+        var packed = new ByteArrayOutputStream();
+        try (var text = new OutputStreamWriter(new GZIPOutputStream(packed), UTF_8)) {
+            text.write("SELECT '");
+            for (var i = 0; i < 70_000; i++) text.write(character + "x".repeat(1023));
+        }
+        try (var node = new TestNode(temp.resolve("data")).start("-XX:MaxRAM=" + LEAST_MEGABYTES + "m");
+                var http = HttpClient.newHttpClient()) {
+            var load = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + node.httpPort() + "/db/load"))
+                    .POST(BodyPublishers.ofByteArray(packed.toByteArray()));
+
+            assertThat(http.send(load.build(), BodyHandlers.ofString()).body())
+                    .contains("line 1 has more than 12 MB: load the database as a file, or give all nodes more memory");
             assertServes(node);
         }
     }

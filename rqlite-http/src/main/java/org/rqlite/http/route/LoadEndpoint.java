@@ -3,7 +3,9 @@ package org.rqlite.http.route;
 
 import io.helidon.http.Status;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Queue;
 import java.util.function.Supplier;
 import org.rqlite.api.BackupSink;
 import org.rqlite.api.CommitUnknownException;
@@ -85,18 +87,26 @@ final class LoadEndpoint {
             return;
         }
         var text = new LoadedText(bytes);
-        var whole = new StringBuilder();
+        var pieces = new ArrayDeque<String>();
+        var length = 0L;
         var sizeMax = exchange.bodySizeMax(); // what is longer is run in parts
         for (var more = text.read(); !more.isEmpty(); more = text.read()) {
             exchange.memory().use(COPIES * more.length());
-            whole.append(more);
-            if (whole.length() > sizeMax) {
-                var large = new LargeText(whole, text);
+            pieces.add(more);
+            length += more.length();
+            if (length > sizeMax) {
+                var large = new LargeText(pieces, text);
                 answer(exchange, () -> exchange.watchedAfter(large, source -> load(exchange, source)));
                 return;
             }
         }
-        texts.load(exchange, whole.toString());
+        texts.load(exchange, drain(pieces));
+    }
+
+    private static String drain(Queue<String> pieces) {
+        var whole = String.join("", pieces);
+        pieces.clear();
+        return whole;
     }
 
     void boot(Exchange exchange) {
@@ -188,21 +198,13 @@ final class LoadEndpoint {
     }
 
     /// A text of which the beginning was read.
-    private static final class LargeText implements DatabaseSource {
-        private final StringBuilder begin;
-        private final LoadedText rest;
-
-        LargeText(StringBuilder begin, LoadedText rest) {
-            this.begin = begin;
-            this.rest = rest;
-        }
-
+    private record LargeText(Queue<String> begin, LoadedText rest) implements DatabaseSource {
         @Override
         public void copyTo(BackupSink sink) {
-            var utf8 = begin.toString().getBytes(StandardCharsets.UTF_8);
-            sink.piece(utf8, 0, utf8.length);
-            begin.setLength(0);
-            begin.trimToSize();
+            while (!begin.isEmpty()) {
+                var utf8 = begin.remove().getBytes(StandardCharsets.UTF_8);
+                sink.piece(utf8, 0, utf8.length);
+            }
             rest.copyTo(sink);
         }
     }

@@ -51,7 +51,7 @@ public final class ClusterLoads implements Loads {
         return here.with(
                 database, file -> forwarding.run(file, database, timeout, () -> here.load(file, database)), file -> {
                     if (database.key().isPresent()) throw new InvalidDatabaseException(KEYED_TEXT);
-                    return new TextLoad(this, timeout, firmTimeout, origin).run(file);
+                    return new TextLoad(this, timeout, firmTimeout, origin).run(file, here.memoryBytes());
                 });
     }
 

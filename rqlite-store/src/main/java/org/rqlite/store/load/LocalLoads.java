@@ -46,16 +46,24 @@ public final class LocalLoads {
     private final RoomRules rules;
     private final Path temporary;
     private final String self;
+    private final long memoryBytes;
     private final Semaphore place = new Semaphore(1);
     private final AtomicLong names = new AtomicLong();
 
     /// @param temporary emptied at each start
-    public LocalLoads(RaftNode node, ReadLevels levels, RoomRules rules, Path temporary, String self) {
+    /// @param memoryBytes the part of the heap that the node may plan with
+    public LocalLoads(
+            RaftNode node, ReadLevels levels, RoomRules rules, Path temporary, String self, long memoryBytes) {
         this.node = node;
         this.levels = levels;
         this.rules = rules;
         this.temporary = temporary;
         this.self = self;
+        this.memoryBytes = memoryBytes;
+    }
+
+    long memoryBytes() {
+        return memoryBytes;
     }
 
     /// What is to be done with a file that was checked.

@@ -46,10 +46,11 @@ final class TextLoad {
     /// Runs a text. What may not be loaded is found before anything is run.
     ///
     /// @param file holds it in UTF-8
-    Served run(Path file) throws IOException {
+    /// @param memoryBytes the part of the heap that the node may plan with
+    Served run(Path file, long memoryBytes) throws IOException {
         var statistics = false;
         var unchecked = false;
-        var first = DumpParts.open(file);
+        var first = DumpParts.open(file, memoryBytes);
         try (first) {
             for (var part = first.next(); part.isPresent(); part = first.next()) {
                 var fault = part.get().fault();

@@ -76,7 +76,13 @@ record LocalParts(
         var backupRoom = new BackupRoom(rooms::here, data);
         var backups = new LocalBackups(
                 raft, engine, parts.folder(), levels, data, backupRoom, around.clock(), consensus.counters());
-        var loads = new LocalLoads(raft, levels, rules, DatabaseFolder.temporary(data), id);
+        var loads = new LocalLoads(
+                raft,
+                levels,
+                rules,
+                DatabaseFolder.temporary(data),
+                id,
+                config.host().memoryBytes());
         return new LocalParts(
                 leadership, wait, readIndex, levels, rooms, registry, transactions, database, backups, loads);
     }
