@@ -49,6 +49,17 @@ public final class Web {
         this.proxies = new Proxies(this.environment);
     }
 
+    /// Uses TLS settings of its own in place of the machine's certificate authorities.
+    ///
+    /// @param environment the variables of a process
+    /// @param sockets for HTTPS
+    /// @return for any number of connections
+    public static Web with(Map<String, String> environment, SSLSocketFactory sockets) {
+        var web = new Web(environment, "");
+        web.made.set(sockets);
+        return web;
+    }
+
     /// Prepares a request. It follows no redirect, and waits 10 seconds for the connection and a minute for each read.
     ///
     /// @param url with `http` or `https`
