@@ -42,6 +42,7 @@
     <module>rqlite-backup</module>
     <module>rqlite-server</module>
     <module>rqlite-jdbc</module>
+    <module>rqlite-shell</module>
     <module>rqlite-flyway</module>
     <module>rqlite-embedded</module>
     <module>rqlite-testcontainers</module>
@@ -60,6 +61,7 @@
 
     <aws.version>2.59.7</aws.version>
     <failsafe.version>3.3.2</failsafe.version>
+    <fastcsv.version>4.4.0</fastcsv.version>
     <flyway.version>12.11.0</flyway.version>
     <guava.version>33.6.0-jre</guava.version>
     <dnsjava.version>3.7.1</dnsjava.version>
@@ -68,9 +70,11 @@
     <!-- Vert.x's -->
     <jackson2.version>2.22.4</jackson2.version>
     <jetcd.version>0.8.7</jetcd.version>
+    <jline.version>4.6.0</jline.version>
     <jspecify.version>1.0.1</jspecify.version>
     <!-- jetcd's own tree mixes netty 4.1 and 4.2; one bom for it and for Vert.x -->
     <netty.version>4.2.18.Final</netty.version>
+    <picocli.version>4.7.7</picocli.version>
     <ratis.version>3.3.0</ratis.version>
     <slf4j.version>2.0.17</slf4j.version>
     <spring.security.version>7.2.0</spring.security.version>
@@ -167,6 +171,11 @@
       <dependency>
         <groupId>org.rqlite</groupId>
         <artifactId>rqlite-jdbc</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.rqlite</groupId>
+        <artifactId>rqlite-shell</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -295,6 +304,26 @@
         <groupId>org.apache.ratis</groupId>
         <artifactId>ratis-client</artifactId>
         <version>${ratis.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jline</groupId>
+        <artifactId>jline-reader</artifactId>
+        <version>${jline.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jline</groupId>
+        <artifactId>jline-terminal-ffm</artifactId>
+        <version>${jline.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>info.picocli</groupId>
+        <artifactId>picocli</artifactId>
+        <version>${picocli.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>de.siegmar</groupId>
+        <artifactId>fastcsv</artifactId>
+        <version>${fastcsv.version}</version>
       </dependency>
       <dependency>
         <groupId>software.amazon.awssdk</groupId>
