@@ -27,6 +27,10 @@
   <dependencies>
     <dependency>
       <groupId>org.rqlite</groupId>
+      <artifactId>rqlite-shell</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.rqlite</groupId>
       <artifactId>rqlite-server</artifactId>
     </dependency>
     <dependency>
@@ -207,6 +211,12 @@
                   <symlink>true</symlink>
                 </data>
                 <data>
+                  <type>link</type>
+                  <linkName>/usr/bin/rqlite</linkName>
+                  <linkTarget>/opt/rqlited/bin/rqlite</linkTarget>
+                  <symlink>true</symlink>
+                </data>
+                <data>
                   <type>directory</type>
                   <src>${project.build.directory}/systemd</src>
                   <includes>*.service</includes>
@@ -344,6 +354,7 @@
                 <apache jar="netty-tcnative-classes"/>
                 <apache jar="netty-transport"/>
                 <apache jar="netty-transport-native-unix-common"/>
+                <apache jar="picocli"/>
                 <apache jar="vertx-auth-common"/>
                 <apache jar="vertx-consul-client"/>
                 <apache jar="vertx-core"/>
@@ -351,6 +362,16 @@
                 <apache jar="vertx-uri-template"/>
                 <apache jar="vertx-web-client"/>
                 <apache jar="vertx-web-common"/>
+                <!-- nor do JLine's jars carry theirs -->
+                <copy todir="${project.build.directory}/legal" enablemultiplemappings="true">
+                  <fileset file="src/legal/jline.txt"/>
+                  <compositemapper>
+                    <mergemapper to="jline-native-jar/LICENSE"/>
+                    <mergemapper to="jline-reader-jar/LICENSE"/>
+                    <mergemapper to="jline-terminal-jar/LICENSE"/>
+                    <mergemapper to="jline-terminal-ffm-jar/LICENSE"/>
+                  </compositemapper>
+                </copy>
               </target>
             </configuration>
           </execution>
@@ -412,10 +433,10 @@
                   <arg value="find bin lib -type f ! -name modules -exec grep -aoh 'GLIBC_2\.[0-9][0-9]*' {} + | cut -c 7- | sort -t . -k 2n | tail -n 1"/>
                 </exec>
                 <copy todir="${image.dir}">
-                  <fileset dir="${server.dir}" excludes="bin/**,lib/*.jar"/>
+                  <fileset dir="${server.dir}" excludes="bin/rqlited,lib/*.jar"/>
                 </copy>
                 <copy file="src/image/bin/rqlited" todir="${image.dir}/bin" overwrite="true"/>
-                <chmod dir="${image.dir}" includes="bin/rqlited,examples/three-nodes" perm="755"/>
+                <chmod dir="${image.dir}" includes="bin/rqlite,bin/rqlited,examples/three-nodes" perm="755"/>
               </target>
             </configuration>
           </execution>

@@ -12,7 +12,7 @@ RUN [ -s /etc/ssl/certs/ca-certificates.crt ] \
 RUN groupadd --gid 1000 rqlite \
  && useradd --uid 1000 --gid 1000 --no-create-home --home-dir /rqlite --shell /usr/sbin/nologin rqlite \
  && install --directory --owner=rqlite --group=rqlite /rqlite /rqlite/file \
- && ln -s /opt/rqlited/bin/rqlited /usr/bin/rqlited
+ && ln -s /opt/rqlited/bin/rqlited /opt/rqlited/bin/rqlite /usr/bin/
 COPY target/image /opt/rqlited
 RUN rqlited -version \
  || { echo "This Java runtime does not run on this base. Add --build-arg BASE=IMAGE with the system that built it." >&2; exit 1; }

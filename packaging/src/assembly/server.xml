@@ -15,7 +15,7 @@
       <directory>src</directory>
       <outputDirectory>lib</outputDirectory>
       <includes>
-        <include>rqlited.args</include>
+        <include>*.args</include>
       </includes>
     </fileSet>
     <fileSet>

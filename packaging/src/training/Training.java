@@ -31,7 +31,7 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
-/// Makes the image's AOT cache: starts three nodes of the image, one of them in training, works them over HTTP, ends them
+/// Makes the image's AOT caches: starts three nodes of the image, one of them in training, works them over HTTP, ends them
 /// (A17).
 ///
 /// What the node in training loads, links and runs often in these seconds is what the cache holds, so it forms a cluster
@@ -120,10 +120,33 @@ public final class Training {
                 shakeHands();
             }
             work();
+            trainShell();
             end(cache);
             System.out.printf("trained with %d requests, cache=%d MB%n", requests.get(), Files.size(cache) >> 20);
         } finally {
             for (var node : nodes) if (node != null) node.destroyForcibly();
+        }
+    }
+
+    /// The shell has a cache of its own, from one script.
+    private void trainShell() throws Exception {
+        var cache = image.resolve("lib/rqlite.aot").toAbsolutePath();
+        Files.deleteIfExists(cache);
+        var query = "SELECT *, NULL FROM t LIMIT 3";
+        var log = scratch.resolve("shell.log");
+        var builder = new ProcessBuilder(
+                image.resolve("bin/rqlite").toAbsolutePath().toString(),
+                "-s", "https", "-p", Integer.toString(ports[TRAINED]), "-c", "node.pem", "-m", "box", "-f", "/dev/null",
+                query, ".mode column", query, ".mode json", query, ".mode csv", query, ".schema", ".status build",
+                ".export rows.csv " + query, ".import rows.csv imported", "BEGIN; DELETE FROM imported; COMMIT");
+        builder.environment().keySet().removeIf(name -> name.startsWith("RQLITE_"));
+        builder.environment().put("RQLITE_JAVA_OPTS", "-XX:AOTCacheOutput=" + cache);
+        var shell = builder.directory(scratch.toFile()).redirectErrorStream(true).redirectOutput(log.toFile()).start();
+        try {
+            if (!shell.waitFor(180, TimeUnit.SECONDS) || shell.exitValue() != 0 || !Files.isReadable(cache))
+                throw new IOException("the shell was not trained, see " + log);
+        } finally {
+            shell.destroyForcibly();
         }
     }
 

@@ -196,6 +196,7 @@ class DistributionIT {
                         .allMatch(file -> file.startsWith(name + "/"))
                         .contains(
                                 name + "/README.md",
+                                name + "/bin/rqlite",
                                 name + "/bin/rqlited",
                                 name + "/systemd/rqlited.service",
                                 name + "/systemd/rqlited@.service",

@@ -62,6 +62,8 @@ class ContainerImageIT {
         var id = nodeId(client);
         assertThat(id).isEqualTo("\"db1\"");
         assertThat(engine.run("exec", "first", "id", "-u")).isEqualTo("1000");
+        assertThat(engine.run("exec", "first", "rqlite", "-H", http, "-m", "line", "SELECT a FROM t"))
+                .isEqualTo("a = 7");
         Eventually.await(
                 READY_MAX,
                 () -> log("first"),

@@ -77,8 +77,9 @@ class DebianGuideIT {
                                     "https://localhost:4001/readyz")
                             .contains("waiting for 2 of 3 nodes, known=[1]"));
 
+            assertThat(debian.run("rqlite --version")).startsWith("Version ");
             debian.run("dpkg --purge rqlited");
-            assertThat(debian.run("ls -d /var/lib/rqlited* /usr/bin/rqlited 2>/dev/null || true"))
+            assertThat(debian.run("ls -d /var/lib/rqlited* /usr/bin/rqlite* 2>/dev/null || true"))
                     .as("the data stays, the program does not")
                     .isEqualTo("/var/lib/rqlited\n/var/lib/rqlited-1\n/var/lib/rqlited-2\n/var/lib/rqlited-3\n");
             assertThat(curl(debian, "localhost:4001/readyz")).isEmpty();

@@ -102,6 +102,8 @@ enum ArchitectureRule {
             .that()
             .doNotHaveFullyQualifiedName("org.rqlite.server.process.ProcessHalt")
             .and()
+            .doNotHaveFullyQualifiedName("org.rqlite.shell.Main")
+            .and()
             // a crash test's fault points: `kill -9` without a kill
             .doNotHaveFullyQualifiedName("org.rqlite.store.disk.FaultPoints")
             .should()

@@ -45,6 +45,7 @@ class ModulesTest {
                         "org.rqlite.jdbc",
                         "org.rqlite.security",
                         "org.rqlite.server",
+                        "org.rqlite.shell",
                         "org.rqlite.store",
                         "org.rqlite.storage.file",
                         "org.rqlite.storage.gcs",
@@ -59,6 +60,7 @@ class ModulesTest {
     @CsvSource({
         "org.rqlite.api, ''",
         "org.rqlite.jdbc, java.sql",
+        "org.rqlite.shell, org.rqlite.api org.rqlite.security org.jline. info.picocli de.siegmar.fastcsv tools.jackson.core jdk.unsupported",
         "org.rqlite.embedded, java.sql java.management org.rqlite.api org.rqlite.formation org.rqlite.http org.rqlite.jdbc org.rqlite.security org.rqlite.server org.rqlite.store",
         "org.rqlite.engine, org.rqlite.api org.xerial.sqlitejdbc java.sql jdk.management",
         "org.rqlite.security, org.rqlite.api org.rqlite.thirdparty.bcrypt tools.jackson.core java.naming",
@@ -102,6 +104,7 @@ class ModulesTest {
         "org.rqlite.jdbc, org.rqlite.jdbc",
         "org.rqlite.embedded, org.rqlite.embedded",
         "org.rqlite.security, org.rqlite.security",
+        "org.rqlite.shell, ''",
         "org.rqlite.server, ''"
     })
     void exportsItsContractAndNothingElse(String module, String packages) {
@@ -127,6 +130,7 @@ class ModulesTest {
                 "org.rqlite.jdbc",
                 "org.rqlite.security",
                 "org.rqlite.server",
+                "org.rqlite.shell",
                 "org.rqlite.storage.file",
                 "org.rqlite.storage.gcs",
                 "org.rqlite.storage.s3",
