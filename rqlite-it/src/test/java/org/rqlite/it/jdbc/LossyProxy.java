@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.rqlite.it.TestNode;
 
 /// Stands before a node's HTTP API, and hangs up in place of some answers to requests that have a word in them.
-final class LossyProxy implements AutoCloseable {
+public final class LossyProxy implements AutoCloseable {
     private static final Pattern TRANSACTION = Pattern.compile("[A-Z]+ /db/tx[^ &]*");
 
     private final ServerSocket server = new ServerSocket(0, 50, InetAddress.ofLiteral("127.0.0.1"));
@@ -44,12 +44,12 @@ final class LossyProxy implements AutoCloseable {
     }
 
     /// One that drops only what it is told to.
-    LossyProxy(TestNode node) throws IOException {
+    public LossyProxy(TestNode node) throws IOException {
         this(node, Integer.MAX_VALUE);
     }
 
     /// Drops the answer to the next request that has the word, and acts before the client notices.
-    void dropAnswer(String word, Runnable meanwhile) {
+    public void dropAnswer(String word, Runnable meanwhile) {
         next.set(new Loss(word, true, meanwhile));
     }
 
@@ -79,11 +79,11 @@ final class LossyProxy implements AutoCloseable {
         meanwhile.run();
     }
 
-    String address() {
+    public String address() {
         return "127.0.0.1:" + server.getLocalPort();
     }
 
-    int dropped() {
+    public int dropped() {
         return dropped.get();
     }
 

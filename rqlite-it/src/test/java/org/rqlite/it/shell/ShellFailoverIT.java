@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.rqlite.it.shell;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.rqlite.it.Distribution;
+import org.rqlite.it.TestNode;
+import org.rqlite.it.cluster.ReadLevel;
+import org.rqlite.it.jdbc.LossyProxy;
+
+/// The shell while nodes fail, and at nodes that have only rqlite's API.
+@Tag("full")
+@Timeout(400)
+class ShellFailoverIT {
+    @TempDir
+    Path folder;
+
+    @Test
+    void aTransactionGoesOnAtANodeThatTheShellFoundByItself() {
+        var nodes = TestNode.three(folder);
+        try (var first = nodes.get(0).start();
+                var second = nodes.get(1).launchWith("-join", first.raft()).awaitReady();
+                var third = nodes.get(2).launchWith("-join", first.raft()).awaitReady();
+                var terminal = new Tmux(Rqlite.at(folder, first.api()))) {
+            terminal.enter("CREATE TABLE t (a); BEGIN; INSERT INTO t VALUES ('before');")
+                    .await("1 row affected");
+
+            first.kill();
+            terminal.enter("INSERT INTO t VALUES ('after');")
+                    .await("is unavailable", "1 row affected", second.api() + "*>");
+            terminal.enter("COMMIT;").await("OK");
+            terminal.enter(".nodes").await("│ no ", "│ leader ");
+
+            assertThat(third.query("SELECT a FROM t", ReadLevel.LINEARIZABLE))
+                    .containsExactly(List.of("before"), List.of("after"));
+            terminal.enter(".remove " + first.id())
+                    .enter(".stepdown")
+                    .enter(".nodes")
+                    .await("2 rows");
+
+            terminal.enter(".consistency none");
+            second.pause();
+            terminal.enter("SELECT min(a) FROM t;").await("│ after", third.api() + ">");
+            second.resume();
+        }
+    }
+
+    @Test
+    void aWriteWhoseAnswerIsLostIsAppliedOnce() throws IOException {
+        try (var node = new TestNode(folder.resolve("data")).start();
+                var proxy = new LossyProxy(node)) {
+            var shell = Rqlite.at(folder, proxy.address());
+            node.execute("CREATE TABLE t (a)");
+            Files.writeString(folder.resolve("t.csv"), "a\n3\n");
+
+            proxy.dropAnswer("INSERT", () -> {});
+            assertThat(shell.pipe("INSERT INTO t VALUES (1)").status()).isZero();
+            for (var script :
+                    List.of("INSERT INTO t VALUES (2)", ".import t.csv t", "BEGIN; INSERT INTO t VALUES (4); COMMIT")) {
+                proxy.dropAnswer("INSERT", () -> {});
+                shell.ok(script);
+            }
+            proxy.dropAnswer("/commit", () -> {});
+            shell.ok("BEGIN; INSERT INTO t VALUES (5); COMMIT");
+
+            assertThat(proxy.dropped()).isEqualTo(5);
+            assertThat(shell.ok("SELECT a FROM t")).isEqualTo("a\n1\n2\n3\n4\n5\n");
+        }
+    }
+
+    @Test
+    void worksWithoutKeysAndTransactionsAndDuringAnUpgrade() throws IOException {
+        try (var old = new TestNode("old", folder);
+                var recent = new TestNode("new", folder);
+                var proxy = new LossyProxy(old)) {
+            old.launcher(
+                    Distribution.earlier("9b00674", folder.resolve("earlier")).launcher());
+            old.start();
+            var shell = Rqlite.at(folder, proxy.address());
+            Files.writeString(folder.resolve("t.csv"), "a,b\n007,x'01'\nx'02',\n");
+
+            assertThat(shell.ok(".import t.csv t", "SELECT a, typeof(b) AS b FROM t"))
+                    .isEqualTo("a,b\n007,blob\nx'02',null\n");
+            assertThat(shell.run("BEGIN; DELETE FROM t; ROLLBACK").err()).contains("has no transactions");
+            assertThat(shell.pipe("BEGIN\nDELETE FROM t\nROLLBACK\n").out()).contains("the statement was not run");
+            assertThat(shell.run(".running").err()).contains("does not support this command");
+
+            proxy.dropAnswer("INSERT", () -> {});
+            var doubtful = shell.run("-a", old.api(), ".import t.csv t");
+            assertThat(doubtful.status()).isEqualTo(4);
+            assertThat(doubtful.err()).contains("in lines 2 to 3, all or none were imported");
+
+            recent.launchWith("-join", old.raft()).awaitReady();
+            assertThat(Rqlite.at(folder, recent.api()).ok("INSERT INTO t VALUES (1, 2)", "SELECT count(*) AS n FROM t"))
+                    .isEqualTo("n\n5\n");
+        }
+    }
+}
