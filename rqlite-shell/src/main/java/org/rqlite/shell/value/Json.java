@@ -91,7 +91,9 @@ public final class Json {
         switch (value) {
             case Value.Literal(var text) -> json.append(text);
             case Value.Text(var text) -> {
-                JsonStringEncoder.getInstance().quoteAsString(text, json.append('"'));
+                json.append('"');
+                if (needsEscapes(text)) JsonStringEncoder.getInstance().quoteAsString(text, json);
+                else json.append(text);
                 json.append('"');
             }
             case Value.Null _ -> json.append("null");
@@ -111,6 +113,14 @@ public final class Json {
                 json.append('}');
             }
         }
+    }
+
+    private static boolean needsEscapes(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            if (c < ' ' || c == '"' || c == '\\') return true;
+        }
+        return false;
     }
 
     /// Names for the members of an object. A name that comes again gets a number, as in SQLite: `id`, `id:1`.
