@@ -160,6 +160,8 @@ class ShellScriptIT {
                         "\n  leader: true\n",
                         "store.raft.state: Leader\n",
                         "http:\n");
+        assertThat(admin.run(".dump a.sql saved", ".dump b.sql saved,none").err())
+                .startsWith("SQL text file written successfully\nERR! no such table: none");
         assertThat(folder.resolve("system.txt")).content().contains("/readyz\nStatus: 200 OK\n\n[+]node ok");
     }
 

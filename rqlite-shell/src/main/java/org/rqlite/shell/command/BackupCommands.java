@@ -2,6 +2,7 @@
 package org.rqlite.shell.command;
 
 import java.io.IOException;
+import java.util.List;
 import org.rqlite.shell.database.Answer;
 import org.rqlite.shell.database.Database;
 import org.rqlite.shell.failure.Interrupt;
@@ -12,6 +13,8 @@ import org.rqlite.shell.http.Client;
 import org.rqlite.shell.http.Request;
 import org.rqlite.shell.http.Response;
 import org.rqlite.shell.output.Screen;
+import org.rqlite.shell.sql.Sql;
+import org.rqlite.shell.value.Value;
 
 /// The commands that stream a whole database to a file or from one.
 final class BackupCommands {
@@ -38,6 +41,14 @@ final class BackupCommands {
         var file = arguments.next();
         if (file.isEmpty()) throw new ShellException("please specify an output file for the SQL text");
         var tables = arguments.last().replaceAll("\\s*,\\s*", ",");
+        // a node passes over a name that it does not know
+        if (!tables.isEmpty() && !screen.isPiped() && !client.refusesUser()) {
+            var known = database.rows(new Sql("SELECT name FROM sqlite_master WHERE type = 'table'"));
+            for (var table : tables.split(",", -1)) {
+                if (!known.contains(List.of(new Value.Text(table))))
+                    throw new ShellException("no such table: " + table + "; spell it as .tables does");
+            }
+        }
         download("db/backup?fmt=sql" + (tables.isEmpty() ? "" : "&tables=" + Request.encoded(tables)), file, "PRAGMA");
         screen.report("SQL text file written successfully");
     }
