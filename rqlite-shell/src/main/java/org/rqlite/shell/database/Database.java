@@ -20,8 +20,8 @@ import org.rqlite.shell.value.Value;
 public final class Database {
     private static final RowSink NO_ROWS = _ -> {};
     // of the errors in rqlite's form, those that leave no doubt
-    private static final Pattern REFUSED =
-            Pattern.compile("(?s).*(disallowed|store not|nothing was|constraint|not allowed|stale read).*");
+    private static final Pattern REFUSED = Pattern.compile(
+            "(?s).*(disallowed|store not|nothing was|constraint|not allowed|not supported|stale read).*");
 
     private final Client client;
     private final Settings settings;
