@@ -4,6 +4,7 @@ package org.rqlite.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -34,9 +35,16 @@ public record Session(Path home) {
         return steps;
     }
 
-    /// Has curl find a node where documents have theirs: rqlite's own port may be another node's on this machine.
+    /// Has curl and the shell find a node where documents have theirs: rqlite's own port may be another node's on this
+    /// machine.
     public Session connectTo(int port) throws IOException {
         Files.writeString(home.resolve(".curlrc"), "connect-to = \"localhost:4001:127.0.0.1:" + port + "\"\n");
+        var shell = Files.createDirectories(home.resolve("bin")).resolve("rqlite");
+        Files.writeString(
+                shell,
+                "#!/bin/sh\nexec '%s' -p %d \"$@\"\n"
+                        .formatted(TestNode.launcher().resolveSibling("rqlite"), port));
+        assertThat(shell.toFile().setExecutable(true)).isTrue();
         return this;
     }
 
@@ -47,8 +55,9 @@ public record Session(Path home) {
         var builder =
                 new ProcessBuilder("sh", "-c", command).directory(home.toFile()).redirectErrorStream(true);
         builder.environment().put("CURL_HOME", home.toString());
+        builder.environment().merge("PATH", home.resolve("bin").toString(), (rest, first) -> first + ":" + rest);
         var process = builder.start();
-        try (var out = process.inputReader()) {
+        try (var out = process.inputReader(StandardCharsets.UTF_8)) {
             var lines = out.lines().toList();
             assertThat(process.waitFor(SECONDS_MAX, TimeUnit.SECONDS))
                     .as(command)
