@@ -22,6 +22,7 @@
     <module>third-party/ratis</module>
     <module>third-party/jetcd</module>
     <module>third-party/aws</module>
+    <module>third-party/otlp</module>
     <module>rqlite-bom</module>
     <module>rqlite-testkit</module>
     <module>rqlite-api</module>
@@ -34,6 +35,7 @@
     <module>rqlite-storage-file</module>
     <module>rqlite-storage-gcs</module>
     <module>rqlite-storage-s3</module>
+    <module>rqlite-otlp</module>
     <module>rqlite-engine</module>
     <module>rqlite-security</module>
     <module>rqlite-store</module>
@@ -75,6 +77,7 @@
     <!-- jetcd's own tree mixes netty 4.1 and 4.2; one bom for it and for Vert.x -->
     <netty.version>4.2.18.Final</netty.version>
     <picocli.version>4.7.7</picocli.version>
+    <otlp.version>1.3.2-alpha</otlp.version>
     <ratis.version>3.3.0</ratis.version>
     <slf4j.version>2.0.17</slf4j.version>
     <spring.security.version>7.2.0</spring.security.version>
@@ -235,7 +238,17 @@
       </dependency>
       <dependency>
         <groupId>org.rqlite</groupId>
+        <artifactId>rqlite-otlp</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.rqlite</groupId>
         <artifactId>rqlite-thirdparty-aws</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.rqlite</groupId>
+        <artifactId>rqlite-thirdparty-otlp</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -367,6 +380,17 @@
         <groupId>software.amazon.awssdk</groupId>
         <artifactId>url-connection-client</artifactId>
         <version>${aws.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.opentelemetry.proto</groupId>
+        <artifactId>opentelemetry-proto</artifactId>
+        <version>${otlp.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>io.etcd</groupId>

@@ -68,6 +68,10 @@
       <groupId>org.rqlite</groupId>
       <artifactId>rqlite-storage-s3</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.rqlite</groupId>
+      <artifactId>rqlite-otlp</artifactId>
+    </dependency>
     <!-- for applications and tools; a node does not load it -->
     <dependency>
       <groupId>org.rqlite</groupId>
@@ -112,7 +116,7 @@
               <goal>unpack-dependencies</goal>
             </goals>
             <configuration>
-              <includeArtifactIds>rqlite-thirdparty-bcrypt,rqlite-thirdparty-ratis,rqlite-thirdparty-jetcd,rqlite-thirdparty-aws</includeArtifactIds>
+              <includeArtifactIds>rqlite-thirdparty-bcrypt,rqlite-thirdparty-ratis,rqlite-thirdparty-jetcd,rqlite-thirdparty-aws,rqlite-thirdparty-otlp</includeArtifactIds>
               <includes>META-INF/legal/**</includes>
               <fileMappers>
                 <org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>

@@ -87,6 +87,11 @@
         <artifactId>rqlite-storage-s3</artifactId>
         <version>${project.version}</version>
       </dependency>
+      <dependency>
+        <groupId>org.rqlite</groupId>
+        <artifactId>rqlite-otlp</artifactId>
+        <version>${project.version}</version>
+      </dependency>
       <!-- what the jars above stand on; they have no API for other programs -->
       <dependency>
         <groupId>org.rqlite</groupId>
@@ -126,6 +131,11 @@
       <dependency>
         <groupId>org.rqlite</groupId>
         <artifactId>rqlite-thirdparty-aws</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.rqlite</groupId>
+        <artifactId>rqlite-thirdparty-otlp</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

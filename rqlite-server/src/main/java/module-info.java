@@ -33,5 +33,6 @@ module org.rqlite.server {
             org.rqlite.embedded;
 
     uses org.rqlite.api.disco.DiscoveryProvider;
+    uses org.rqlite.api.metrics.ExporterProvider;
     uses org.rqlite.api.storage.StorageProvider;
 }

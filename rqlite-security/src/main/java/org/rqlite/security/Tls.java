@@ -50,7 +50,7 @@ public final class Tls {
 
     /// Reads the files.
     ///
-    /// @param port `http` or `node`, as its flags begin
+    /// @param port `http`, `node` or `otlp`, as its flags begin
     /// @throws SecurityFileException if one cannot be used, or the key is not the certificate's
     public static Tls read(String port, TlsConfig config) {
         var own = config.own().stream().flatMap(pair -> Stream.of(pair.certificate(), pair.key()));
@@ -58,7 +58,7 @@ public final class Tls {
         return new Tls(port, config, Reloaded.read(port + " certificates", paths, new StateParser(config)));
     }
 
-    /// `http` or `node`.
+    /// `http`, `node` or `otlp`.
     public String port() {
         return port;
     }

@@ -22,6 +22,7 @@ class ArchitectureTest {
                     "org.rqlite.embedded",
                     "org.rqlite.engine",
                     "org.rqlite.formation",
+                    "org.rqlite.otlp",
                     "org.rqlite.jdbc",
                     "org.rqlite.store",
                     "org.rqlite.testcontainers",

@@ -156,38 +156,16 @@ final class FlagTable {
                             "",
                             "Destination of change data capture: stdout, a URL, or the path of a settings file",
                             "change data capture"),
-                    Flag.later(
-                            "otlp-endpoint",
-                            STRING,
-                            "",
-                            "Address (host:port) of an OpenTelemetry collector",
-                            "OpenTelemetry"),
-                    Flag.later(
-                            "otlp-interval",
-                            DURATION,
-                            "30s",
-                            "Interval between exports of metrics to the collector",
-                            "OpenTelemetry"),
-                    Flag.later("otlp-insecure", BOOL, "false", "Connect to the collector without TLS", "OpenTelemetry"),
-                    Flag.later(
-                            "otlp-no-verify",
-                            BOOL,
-                            "false",
-                            "Do not verify the certificate of the collector",
-                            "OpenTelemetry"),
-                    Flag.later(
-                            "otlp-ca-cert",
-                            STRING,
-                            "",
-                            "Path of the PEM CA certificates used to verify the collector",
-                            "OpenTelemetry"),
-                    Flag.later(
-                            "otlp-cert",
-                            STRING,
-                            "",
-                            "Path of the PEM client certificate presented to the collector",
-                            "OpenTelemetry"),
-                    Flag.later("otlp-key", STRING, "", "Path of the PEM private key for -otlp-cert", "OpenTelemetry"),
+                    Flag.built("otlp-endpoint", STRING, "", "Address (host:port) of an OpenTelemetry collector"),
+                    Flag.built(
+                            "otlp-interval", DURATION, "30s", "Interval between exports of metrics to the collector"),
+                    Flag.built("otlp-insecure", BOOL, "false", "Connect to the collector without TLS"),
+                    Flag.built("otlp-no-verify", BOOL, "false", "Do not verify the certificate of the collector"),
+                    Flag.built(
+                            "otlp-ca-cert", STRING, "", "Path of the PEM CA certificates used to verify the collector"),
+                    Flag.built(
+                            "otlp-cert", STRING, "", "Path of the PEM client certificate presented to the collector"),
+                    Flag.built("otlp-key", STRING, "", "Path of the PEM private key for -otlp-cert"),
                     Flag.built("cpu-profile", STRING, "", "Path of a CPU profile" + RECORDING),
                     Flag.built("mem-profile", STRING, "", "Path of a memory profile" + RECORDING),
                     Flag.built("trace-profile", STRING, "", "Path of a trace of JVM events" + RECORDING)));

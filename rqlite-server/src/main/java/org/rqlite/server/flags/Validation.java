@@ -191,7 +191,8 @@ public final class Validation {
         }
         var scheme = endpoint.contains("://");
         check(scheme, "-otlp-endpoint must not include a protocol scheme");
-        check(!scheme && ListenAddress.hostOf(endpoint).isEmpty(), "-otlp-endpoint is not a valid address");
+        var address = ListenAddress.parse(endpoint).filter(parsed -> parsed.port() > 0);
+        check(!scheme && address.isEmpty(), "-otlp-endpoint is not a valid address");
         check(!line.span("otlp-interval").isPositive(), "-otlp-interval must be greater than zero");
         check(
                 line.toggle("otlp-insecure") && verification,

@@ -23,6 +23,7 @@ record Origin(String loggers, String prefix, boolean library) {
             new Origin("org.rqlite.formation.cluster-bootstrap", "cluster-bootstrap", false),
             new Origin("org.rqlite.formation.cluster-join", "cluster-join", false),
             new Origin("org.rqlite.backup.Uploader", "uploader", false),
+            new Origin("org.rqlite.server.node.MetricsExport", "otlp-metrics", false),
             new Origin("org.rqlite", "rqlited", false),
             new Origin("org.apache.ratis.thirdparty", "transport", true),
             new Origin("org.apache.ratis", "raft", true),

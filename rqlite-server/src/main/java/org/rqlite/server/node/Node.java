@@ -48,6 +48,7 @@ public final class Node implements AutoCloseable {
     private final LateStore late;
     private final Store store;
     private final SecurityWatch securityWatch;
+    private final Optional<MetricsExport> export;
 
     /// What a node gets from the program that runs it.
     ///
@@ -58,8 +59,8 @@ public final class Node implements AutoCloseable {
     /// @param hosting whether the process is the node's own
     public record Surroundings(Program program, Plugins plugins, Halt halt, InstantSource clock, Hosting hosting) {}
 
-    private Node(ServerConfig config, Surroundings surroundings, Security security, Optional<OpenDiscovery> discovery) {
-        this.config = config;
+    private Node(CommandLine line, Surroundings surroundings, Security security, Optional<OpenDiscovery> discovery) {
+        this.config = ServerConfig.of(line);
         this.surroundings = surroundings;
         this.security = security;
         this.discovery = discovery;
@@ -72,14 +73,18 @@ public final class Node implements AutoCloseable {
         var raftAddress = config.addresses().raftAdvertised();
         var voter = config.formation().self().voter();
         late = new LateStore(new Peer(config.nodeId().orElse(raftAddress), "", raftAddress, voter));
+        export = MetricsExport.open(line, security, surroundings);
         securityWatch = SecurityWatch.start(security);
         try {
             http = surroundings.hosting().servesHttp() ? Optional.of(listen(metrics)) : Optional.empty();
             store = open(metrics);
         } catch (RuntimeException e) {
             securityWatch.close();
+            export.ifPresent(MetricsExport::close);
             throw e;
         }
+        if (export.isPresent())
+            export.get().start(store.services().cluster().self().id(), metrics);
     }
 
     /// Starts a node. The HTTP API answers before the store is open. The store is open when this returns, whether the
@@ -93,7 +98,7 @@ public final class Node implements AutoCloseable {
         var security = Security.read(line, System.getenv());
         var discovery = discovery(line, surroundings.plugins());
         try {
-            return new Node(ServerConfig.of(line), surroundings, security, discovery);
+            return new Node(line, surroundings, security, discovery);
         } catch (RuntimeException e) {
             discovery.ifPresent(OpenDiscovery::close);
             throw e;
@@ -138,6 +143,7 @@ public final class Node implements AutoCloseable {
     public void abandon() {
         try (securityWatch;
                 backups) {
+            export.ifPresent(MetricsExport::close);
             store.abandon();
             clustering.close();
             backups.abandon();
@@ -163,6 +169,7 @@ public final class Node implements AutoCloseable {
                 server.close();
             });
             backups.close();
+            export.ifPresent(MetricsExport::beginStop);
             store.leaveBeforeStop();
             var id = store.services().cluster().self().id();
             store.close();
@@ -171,6 +178,7 @@ public final class Node implements AutoCloseable {
                     "store closed with node ID " + id + ", listening on "
                             + config.addresses().raftAdvertised());
         } finally {
+            export.ifPresent(MetricsExport::close);
             discovery.ifPresent(OpenDiscovery::close);
         }
     }
@@ -194,6 +202,7 @@ public final class Node implements AutoCloseable {
         sources.put("mux", StatusSources.mux(config.addresses().raftBind().toString(), security.peers()));
         clustering.status().ifPresent(status -> sources.put("disco", status));
         sources.putAll(backups.sources());
+        export.ifPresent(status -> sources.put("otlp_metrics", status));
         ProcessMetrics.show(metrics, program);
         SecurityWatch.show(metrics, security);
         var parts = new HttpServer.Parts(

@@ -17,9 +17,10 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.rqlite.api.disco.DiscoveryProvider;
+import org.rqlite.api.metrics.ExporterProvider;
 import org.rqlite.api.storage.StorageProvider;
 
-/// Discovery modes and kinds of storage: those linked in and those of jars dropped into the plugin folder.
+/// Discovery modes, kinds of storage and exporters: those linked in and those of jars dropped into the plugin folder.
 ///
 /// The jars get a layer of their own above the boot layer: a module path at run time would make the AOT cache
 /// unusable.
@@ -52,6 +53,11 @@ public record Plugins(SortedMap<String, DiscoveryProvider> discovery, Optional<P
     /// @throws StartException if a jar cannot be used
     public SortedMap<String, StorageProvider> storage() {
         return load(directory, StorageProvider.class, StorageProvider::type, "storage type");
+    }
+
+    /// Finds every exporter of metrics, by protocol.
+    SortedMap<String, ExporterProvider> exporters() {
+        return load(directory, ExporterProvider.class, ExporterProvider::protocol, "metrics protocol");
     }
 
     private static <T> SortedMap<String, T> load(

@@ -24,8 +24,10 @@ import org.rqlite.server.flags.CommandLine;
 /// @param api guards the HTTP port
 /// @param peers guards the node-to-node port
 /// @param client asks the HTTP APIs of other nodes
-/// @param files behind all of it
-public record Security(ApiSecurity api, PeerSecurity peers, ApiClient client, List<Reloaded<?>> files) {
+/// @param files behind these three
+/// @param collector for connections to `-otlp-endpoint`; empty if there are none with TLS
+public record Security(
+        ApiSecurity api, PeerSecurity peers, ApiClient client, List<Reloaded<?>> files, Optional<Tls> collector) {
     /// Copies `files`.
     public Security {
         files = List.copyOf(files);
@@ -33,7 +35,7 @@ public record Security(ApiSecurity api, PeerSecurity peers, ApiClient client, Li
 
     /// Neither users nor TLS.
     public static Security none() {
-        return new Security(ApiSecurity.none(), PeerSecurity.none(), ApiClient.PLAIN, List.of());
+        return new Security(ApiSecurity.none(), PeerSecurity.none(), ApiClient.PLAIN, List.of(), Optional.empty());
     }
 
     /// Reads the files.
@@ -55,7 +57,15 @@ public record Security(ApiSecurity api, PeerSecurity peers, ApiClient client, Li
                 new ApiSecurity(authorizer, http.filter(Security::serves)),
                 new PeerSecurity(authorizer, user, node.filter(Security::serves), mode),
                 new ApiClient(http, user),
-                files);
+                files,
+                collectorTls(line));
+    }
+
+    /// All that is read again when it changes.
+    List<Reloaded<?>> watched() {
+        var all = new ArrayList<>(files);
+        if (collector.isPresent()) all.add(collector.get().files());
+        return all;
     }
 
     /// The TLS of each port that has it.
@@ -100,8 +110,7 @@ public record Security(ApiSecurity api, PeerSecurity peers, ApiClient client, Li
 
     private static Optional<Tls> tls(CommandLine line, String port, String serverName) {
         var config = new TlsConfig(
-                path(line, port + "-cert")
-                        .flatMap(own -> path(line, port + "-key").map(key -> new TlsConfig.Pair(own, key))),
+                pair(line, port),
                 path(line, port + "-ca-cert"),
                 new TlsConfig.Verify(line.toggle(port + "-verify-client"), line.word(port + "-verify-common-name")),
                 new TlsConfig.Verify(!line.toggle(port + "-no-verify"), serverName));
@@ -109,6 +118,21 @@ public record Security(ApiSecurity api, PeerSecurity peers, ApiClient client, Li
                 && config.authorities().isEmpty()
                 && config.servers().certificate()) return Optional.empty();
         return Optional.of(reading("load " + port + " certificates", () -> Tls.read(port, config)));
+    }
+
+    private static Optional<Tls> collectorTls(CommandLine line) {
+        if (line.word("otlp-endpoint").isEmpty() || line.toggle("otlp-insecure")) return Optional.empty();
+        var config = new TlsConfig(
+                pair(line, "otlp"),
+                path(line, "otlp-ca-cert"),
+                new TlsConfig.Verify(false, ""),
+                new TlsConfig.Verify(!line.toggle("otlp-no-verify"), ""));
+        return Optional.of(reading("start OTLP metrics reporting", () -> Tls.read("otlp", config)));
+    }
+
+    private static Optional<TlsConfig.Pair> pair(CommandLine line, String port) {
+        return path(line, port + "-cert")
+                .flatMap(own -> path(line, port + "-key").map(key -> new TlsConfig.Pair(own, key)));
     }
 
     private static <T> T reading(String what, Supplier<T> read) {

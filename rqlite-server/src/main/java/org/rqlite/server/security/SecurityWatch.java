@@ -35,8 +35,8 @@ public final class SecurityWatch implements AutoCloseable {
                     .ifPresent(why -> LOG.log(Level.ERROR, "the certificate of -" + tls.port() + "-cert " + why));
         }
         var watch = new SecurityWatch();
-        if (!security.files().isEmpty())
-            Thread.ofPlatform().daemon().name("security-files").start(() -> watch.run(security.files()));
+        if (!security.watched().isEmpty())
+            Thread.ofPlatform().daemon().name("security-files").start(() -> watch.run(security.watched()));
         return watch;
     }
 
@@ -47,7 +47,7 @@ public final class SecurityWatch implements AutoCloseable {
                         "rqlite_security_files_broken",
                         "Sets of users or certificates whose changed files cannot be used."),
                 () -> (double)
-                        security.files().stream().filter(Reloaded::isBroken).count());
+                        security.watched().stream().filter(Reloaded::isBroken).count());
         show(metrics, "http", security.api().tls());
         show(metrics, "node", security.peers().tls());
     }

@@ -12,9 +12,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RemarksTest {
     @Test
     void whatIsNotBuiltIsToldInOneLine() {
-        assertThat(Remarks.notBuilt(parse("-raft-remove-shutdown -cdc-config a -otlp-insecure -bootstrap-expect 3")))
+        assertThat(Remarks.notBuilt(parse("-raft-remove-shutdown -cdc-config a -bootstrap-expect 3")))
                 .isEqualTo("not built yet: -cdc-config (change data capture),"
-                        + " -otlp-insecure (OpenTelemetry), -raft-remove-shutdown (removing nodes)");
+                        + " -raft-remove-shutdown (removing nodes)");
     }
 
     @ParameterizedTest
@@ -22,7 +22,7 @@ class RemarksTest {
             strings = {
                 "-fk",
                 "-cdc-config=",
-                "-otlp-interval 30s",
+                "-otlp-endpoint a:1",
                 "-bootstrap-expect 3",
                 "-raft-non-voter",
                 "-auto-optimize-int 0h",

@@ -35,7 +35,7 @@ class UsageTest {
     @Test
     void marksWhatDoesNotWork() {
         assertThat(Usage.text())
-                .contains("  -otlp-insecure\n    \tConnect to the collector without TLS [not built yet]\n")
+                .contains("or the path of a settings file [not built yet]\n")
                 .contains("  -on-disk\n    \tKeep the database on disk [no effect]\n");
     }
 }

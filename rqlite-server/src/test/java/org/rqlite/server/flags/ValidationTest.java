@@ -72,6 +72,8 @@ class ValidationTest {
                 "-otlp-insecure | OTLP options require -otlp-endpoint",
                 "-otlp-endpoint http://a:1 | -otlp-endpoint must not include a protocol scheme",
                 "-otlp-endpoint a | -otlp-endpoint is not a valid address",
+                "-otlp-endpoint a:0 | -otlp-endpoint is not a valid address",
+                "-otlp-endpoint a:b | -otlp-endpoint is not a valid address",
                 "-otlp-endpoint a:1 -otlp-interval 0s | -otlp-interval must be greater than zero",
                 "-otlp-endpoint a:1 -otlp-insecure -otlp-no-verify | -otlp-insecure cannot be used with other OTLP TLS options",
                 "-disco-mode consul-kv -bootstrap-expect 3 | bootstrapping not applicable when using consul-kv",
