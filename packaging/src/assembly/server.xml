@@ -57,6 +57,10 @@
       <outputDirectory>examples/kubernetes</outputDirectory>
     </fileSet>
     <fileSet>
+      <directory>monitoring</directory>
+      <outputDirectory>monitoring</outputDirectory>
+    </fileSet>
+    <fileSet>
       <directory>${project.build.directory}/legal</directory>
       <outputDirectory>legal</outputDirectory>
     </fileSet>

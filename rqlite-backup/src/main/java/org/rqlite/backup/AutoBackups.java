@@ -11,6 +11,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.rqlite.api.DiagnosticSource;
+import org.rqlite.api.metrics.Metric;
 import org.rqlite.api.metrics.Metrics;
 import org.rqlite.api.storage.StorageProvider;
 import org.rqlite.api.text.GoDuration;
@@ -37,6 +38,11 @@ public final class AutoBackups implements AutoCloseable {
         this.uploads = new UploadReport(metrics, clock);
         this.restores = new RestoreReport(metrics);
         this.clock = clock;
+        double seconds = backup.map(settings -> settings.uploads().interval().toMillis() / 1e3)
+                .orElse(0.0);
+        metrics.level(
+                Metric.of("rqlite_auto_backup_interval_seconds", "Time between automatic backups; 0 without them."),
+                () -> seconds);
     }
 
     /// Its sections of `/status`, by name.

@@ -202,6 +202,9 @@ class DistributionIT {
                                 name + "/systemd/rqlited@.service",
                                 name + "/bash-completion/rqlited",
                                 name + "/examples/1.env",
+                                name + "/monitoring/alerts.yaml",
+                                name + "/monitoring/dashboard.json",
+                                name + "/legal/opentelemetry-proto-jar/LICENSE",
                                 name + "/examples/kubernetes/statefulset.yaml");
             }
             assertThat(names).hasSize(2);

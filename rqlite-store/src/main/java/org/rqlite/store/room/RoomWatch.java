@@ -78,7 +78,12 @@ public final class RoomWatch {
         return seen.voters;
     }
 
-    /// The same, but this node's own disk until the first look of a new leader. Any thread.
+    /// How many voters have answered lately, this node included; 0 unless it leads. Any thread.
+    public int reachableVoters() {
+        return seen.voters.size();
+    }
+
+    /// As [#voters], but this node's own disk until the first look of a new leader. Any thread.
     List<DiskRoom> votersOrHere() {
         var voters = seen.voters;
         return voters.isEmpty() ? List.of(here()) : voters;

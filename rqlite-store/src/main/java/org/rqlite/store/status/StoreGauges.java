@@ -32,6 +32,14 @@ public record StoreGauges(
                 "Nodes that vote.",
                 () -> raft.members().voters().size());
         show(
+                "rqlite_raft_reachable_voters",
+                "Voters that answered this leader in the last 5 seconds, itself included; 0 on other nodes.",
+                rooms::reachableVoters);
+        show(
+                "rqlite_raft_has_leader",
+                "1 if this node knows a leader, else 0.",
+                () -> raft.leaderId().isPresent() ? 1 : 0);
+        show(
                 "rqlite_raft_waiting_requests",
                 "Requests in line for the log.",
                 () -> raft.view().waiting());
