@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.it.shell;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -187,6 +188,16 @@ class ShellScriptIT {
                 .isOne();
         assertThat(admin.run("-m", "csv", ".bail off", "wrong", "SELECT * FROM once"))
                 .isEqualTo(new Rqlite.Ended(1, "a\n3\n", "Error: near \"wrong\": syntax error\n"));
+    }
+
+    @Test
+    void aLiteralKeepsItsLineEndsAndABadByteStopsTheScript() throws IOException {
+        Files.writeString(folder.resolve("latin.sql"), "SELECT hex('\r.\r\n') AS a;\nSELECT 'é';", ISO_8859_1);
+
+        var ended = admin.run("-m", "csv", "-f", "latin.sql");
+
+        assertThat(ended.out()).isEqualTo("a\n0D2E0D0A\n");
+        assertThat(ended.err()).startsWith("ERR! line 3 is neither UTF-8 nor UTF-16");
     }
 
     @Test

@@ -113,9 +113,13 @@ public final class Shell {
         entries.rest().ifPresent(last -> execute(name, last));
     }
 
+    /// Keeps a carriage return, which may be part of a literal.
     private static Optional<String> line(String name, BufferedReader text) {
         try {
-            return Optional.ofNullable(text.readLine());
+            var line = new StringBuilder();
+            int c = text.read();
+            for (; c >= 0 && c != '\n'; c = text.read()) line.append((char) c);
+            return c < 0 && line.isEmpty() ? Optional.empty() : Optional.of(line.toString());
         } catch (IOException e) {
             throw ShellException.cannot("read " + name, e);
         }
