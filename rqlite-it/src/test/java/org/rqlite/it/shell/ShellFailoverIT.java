@@ -7,6 +7,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -14,7 +17,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.rqlite.it.Distribution;
 import org.rqlite.it.TestNode;
 import org.rqlite.it.cluster.ReadLevel;
+import org.rqlite.it.cluster.TestCluster;
 import org.rqlite.it.jdbc.LossyProxy;
+import org.rqlite.testkit.Eventually;
 
 /// The shell while nodes fail, and at nodes that have only rqlite's API.
 @Tag("full")
@@ -51,6 +56,50 @@ class ShellFailoverIT {
             terminal.enter("SELECT min(a) FROM t;").await("│ after", third.api() + ">");
             second.resume();
         }
+    }
+
+    @Test
+    void scriptsLoseAndDoubleNothingWhileLeadersStopAndDie() throws IOException {
+        try (var cluster = TestCluster.start(3)) {
+            var leader = cluster.leader();
+            var witness = cluster.followers().getFirst();
+            var all = cluster.nodes().stream().map(TestNode::api).collect(Collectors.joining(","));
+            leader.execute("CREATE TABLE piped (a); CREATE TABLE imported (a)");
+            var lines = Rqlite.at(folder, leader.api()).with("-a", all, "-t", "0");
+
+            var piped = during(
+                    () -> lines.pipe("INSERT INTO piped VALUES (1)\n".repeat(600)),
+                    witness,
+                    "piped",
+                    leader::terminate);
+
+            assertThat(piped.status()).as("%s", piped).isZero();
+            assertThat(piped.err()).contains("is unavailable");
+
+            cluster.restart(leader);
+            cluster.awaitReady();
+            var next = cluster.leader();
+            var file = Rqlite.at(folder, next.api()).with("-a", all);
+            Files.writeString(folder.resolve("t.csv"), "a\n" + "a row of some length\n".repeat(800_000));
+
+            var imported = during(() -> file.run(".import t.csv imported"), next, "imported", next::kill);
+
+            assertThat(imported.err()).contains("is unavailable", "Imported 800000 rows");
+            assertThat(file.ok("SELECT count(*) AS n FROM piped UNION ALL SELECT count(*) FROM imported"))
+                    .isEqualTo("n\n600\n800000\n");
+        }
+    }
+
+    /// Causes a fault as soon as the script has written to the table.
+    private static Rqlite.Ended during(Supplier<Rqlite.Ended> script, TestNode witness, String table, Runnable fault) {
+        var running = CompletableFuture.supplyAsync(script, Thread.ofPlatform()::start);
+        Eventually.await(
+                TestNode.READY_MAX,
+                "rows in " + table,
+                () -> !witness.query("SELECT 1 FROM " + table + " LIMIT 1", ReadLevel.WEAK)
+                        .isEmpty());
+        fault.run();
+        return running.join();
     }
 
     @Test

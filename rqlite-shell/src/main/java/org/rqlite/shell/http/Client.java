@@ -103,11 +103,12 @@ public final class Client {
     private Response connect() {
         for (int tries = 1; ; tries++) {
             try {
-                return greet();
+                var response = greet();
+                if (response.status() < 500 || tries >= nodes.count()) return response;
             } catch (IOException e) {
                 if (tries >= nodes.count()) throw unreachable(e);
-                moveOn();
             }
+            moveOn();
         }
     }
 

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.rqlite.shell.failure.Failure;
 import org.rqlite.shell.failure.ShellException;
@@ -14,6 +15,8 @@ import org.rqlite.shell.failure.ShellException;
 final class Tries {
     private static final Duration DOUBT_MAX = Duration.ofSeconds(30);
     private static final Set<String> OUTCOMES = Set.of("lost", "conflict", "failed");
+    private static final Pattern UNSETTLED =
+            Pattern.compile("committing log|handed over|is stopping|cannot append|may have been carried out");
 
     private final Client client;
     private final Request request;
@@ -102,7 +105,15 @@ final class Tries {
             throw new IOException(response.refusal().text());
         }
         var needsLeader = request.target().startsWith("db/") && request.kind() != Request.Kind.ACTION;
-        if (response.status() == 503 && needsLeader && (inDoubt || !code.equals("busy"))) {
+        // in rqlite's form, a request can fail as a whole with the status 200
+        var error = response.message().startsWith("{\"results\":[],")
+                ? response.peek().member("error").text()
+                : "";
+        if (response.status() == 200
+                && !key.isEmpty()
+                && UNSETTLED.matcher(error).find()) throw new IOException(error);
+        var unavailable = response.status() == 503 || error.startsWith("store not ");
+        if (unavailable && needsLeader && (inDoubt || !code.equals("busy"))) {
             response.close();
             refusal = response;
             return Optional.empty();

@@ -15,12 +15,14 @@ import org.rqlite.shell.failure.ShellException;
 final class Vigil implements Patience {
     private static final Duration QUIET = Duration.ofSeconds(5);
     private static final Duration GRACE = Duration.ofSeconds(10);
+    private static final int REFUSALS_MAX = 6;
 
     private final Client client;
     private final Request request;
     private final String key;
     private long aliveAt = System.nanoTime();
     private long stoppedAt;
+    private int failedProbes;
     private boolean stopping;
     private boolean accepted;
 
@@ -67,8 +69,9 @@ final class Vigil implements Patience {
                     .close();
         } catch (IOException e) {
             // A node that stops accepts nothing new, but finishes what runs.
-            if (!client.interrupt.isRaised() && !(e.getCause() instanceof ConnectException))
-                throw new IOException("the node shows no sign of life", e);
+            failedProbes++;
+            var finishing = e.getCause() instanceof ConnectException && failedProbes <= REFUSALS_MAX;
+            if (!client.interrupt.isRaised() && !finishing) throw new IOException("the node shows no sign of life", e);
         }
         aliveAt = System.nanoTime();
     }
