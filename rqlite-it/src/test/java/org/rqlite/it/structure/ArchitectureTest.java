@@ -24,6 +24,7 @@ class ArchitectureTest {
                     "org.rqlite.formation",
                     "org.rqlite.otlp",
                     "org.rqlite.jdbc",
+                    "org.rqlite.shell",
                     "org.rqlite.store",
                     "org.rqlite.testcontainers",
                     "org.rqlite.http",
