@@ -70,4 +70,11 @@ public interface RunningRequests {
     default boolean cancel(IdempotencyKey key, Duration timeout) {
         return false;
     }
+
+    /// Sums up the statements that have ended. Does not block.
+    ///
+    /// @return those that this node has received from its own clients
+    default StatementStatistics statistics() {
+        return new StatementStatistics(List.of(), 0);
+    }
 }

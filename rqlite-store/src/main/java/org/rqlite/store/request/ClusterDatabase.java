@@ -3,9 +3,11 @@ package org.rqlite.store.request;
 
 import java.util.OptionalLong;
 import org.rqlite.api.Database;
+import org.rqlite.api.DatabaseException;
 import org.rqlite.api.Request;
 import org.rqlite.api.ResultSink;
 import org.rqlite.api.Served;
+import org.rqlite.api.SinkClosedException;
 import org.rqlite.store.read.ReadLevels;
 
 /// The database of a cluster as each of its nodes offers it: what needs the leader goes there, all else is served
@@ -32,7 +34,13 @@ public final class ClusterDatabase implements Database {
 
     @Override
     public Served run(Request request, ResultSink results) {
-        return registry.run(request, tracked -> run(tracked, results));
+        var measured = new MeasuredSink(results, request.statements(), registry.statements());
+        try {
+            return registry.run(request, tracked -> run(tracked, measured));
+        } catch (DatabaseException | SinkClosedException e) {
+            measured.countFailure();
+            throw e;
+        }
     }
 
     @Override

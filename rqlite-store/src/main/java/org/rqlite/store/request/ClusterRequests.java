@@ -13,6 +13,7 @@ import org.rqlite.api.OverloadedException;
 import org.rqlite.api.Peer;
 import org.rqlite.api.RefusedException;
 import org.rqlite.api.RunningRequests;
+import org.rqlite.api.StatementStatistics;
 import org.rqlite.store.peer.Answer;
 import org.rqlite.store.peer.PeerClient;
 import org.rqlite.store.peer.PeerException;
@@ -43,6 +44,11 @@ public final class ClusterRequests implements RunningRequests {
         this.addresses = addresses;
         this.client = client;
         this.featureLevel = featureLevel;
+    }
+
+    @Override
+    public StatementStatistics statistics() {
+        return registry.statements().statistics();
     }
 
     @Override

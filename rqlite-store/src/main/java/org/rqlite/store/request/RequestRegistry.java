@@ -31,6 +31,7 @@ public final class RequestRegistry {
 
     private final Greeting self;
     private final SlowLog slowLog;
+    private final StatementTable statements = new StatementTable();
     private final AtomicLong numbers = new AtomicLong();
     private final Map<Long, TrackedRequest> requests = new ConcurrentHashMap<>();
 
@@ -86,6 +87,10 @@ public final class RequestRegistry {
             case Question.Cancel(var id) -> cancel(tracked -> tracked.id().equals(id), BY_OPERATOR);
             case Question.CancelOwn(var key) -> cancel(tracked -> tracked.has(key), BY_CLIENT);
         };
+    }
+
+    StatementTable statements() {
+        return statements;
     }
 
     String nodeId() {
