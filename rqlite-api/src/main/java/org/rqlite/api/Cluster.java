@@ -70,4 +70,12 @@ public interface Cluster {
     /// @return what became of it
     /// @throws NotOpenException if the store is not open
     SnapshotResult takeSnapshot(Duration timeout);
+
+    /// Asks every member about its log and its disk.
+    ///
+    /// @param timeout longest wait for all of them
+    /// @return the members that have answered
+    default List<NodeHealth> health(Duration timeout) {
+        return List.of();
+    }
 }

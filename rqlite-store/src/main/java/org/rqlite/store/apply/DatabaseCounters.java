@@ -18,6 +18,7 @@ import org.rqlite.engine.log.RequestResult;
 public final class DatabaseCounters {
     private final Map<Request.Kind, Counter> statements = new EnumMap<>(Request.Kind.class);
     private final Map<Request.Kind, Counter> transactions = new EnumMap<>(Request.Kind.class);
+    private final Counter appliedStatements;
     private final Counter errors;
     private final Histogram applyTimes;
     private final Histogram readTimes;
@@ -44,6 +45,8 @@ public final class DatabaseCounters {
                     kind,
                     metrics.counter(grouped.with("kind", names.one()).inRqlite("db." + names.one() + "_transactions")));
         }
+        appliedStatements = metrics.counter(
+                Metric.of("rqlite_db_applied_statements_total", "Statements of the log that this node ran."));
         errors = metrics.counter(Metric.of("rqlite_db_apply_errors_total", "Statements of the log that failed.")
                 .inRqlite("db.execution_errors"));
         applyTimes =
@@ -79,7 +82,10 @@ public final class DatabaseCounters {
 
     void applied(List<LoggedRequest> requests, List<RequestResult> results, long nanos) {
         applyTimes.record(nanos);
-        for (var request : requests) run(request.kind(), request.statements().size(), request.transaction());
+        for (var request : requests) {
+            run(request.kind(), request.statements().size(), request.transaction());
+            appliedStatements.add(request.statements().size());
+        }
         for (var result : results) errors.add(errors(result));
     }
 

@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rqlite.api.Cluster;
+import org.rqlite.api.NodeHealth;
 import org.rqlite.api.NodeReport;
 import org.rqlite.api.Peer;
 import org.rqlite.api.Readiness;
@@ -38,12 +39,14 @@ public final class ClusterView implements Cluster {
     private final BooleanSupplier isRestoring;
     private final Duration leaderWait;
     private final DatabaseCounters counters;
+    private final Supplier<Answer.RoomIs> room;
     private volatile Supplier<String> wayIn = () -> "";
 
     /// @param database whether this node's database can serve
     /// @param isRestoring whether the node waits for an automatic restore
     /// @param leaderWait longest wait for a leader
     /// @param counters of snapshots
+    /// @param room of this node's disk
     public ClusterView(
             RaftNode node,
             ClusterMembership forming,
@@ -54,7 +57,8 @@ public final class ClusterView implements Cluster {
             Supplier<Readiness> database,
             BooleanSupplier isRestoring,
             Duration leaderWait,
-            DatabaseCounters counters) {
+            DatabaseCounters counters,
+            Supplier<Answer.RoomIs> room) {
         this.node = node;
         this.forming = forming;
         this.client = client;
@@ -65,6 +69,7 @@ public final class ClusterView implements Cluster {
         this.isRestoring = isRestoring;
         this.leaderWait = leaderWait;
         this.counters = counters;
+        this.room = room;
     }
 
     public static Peer peer(Member member) {
@@ -133,6 +138,32 @@ public final class ClusterView implements Cluster {
         var asked = new ArrayList<CompletableFuture<NodeReport>>(members.size());
         for (var member : members) asked.add(asking(member, leader, timeout));
         return asked.stream().map(CompletableFuture::join).toList(); // each has its own deadline
+    }
+
+    @Override
+    public List<NodeHealth> health(Duration timeout) {
+        var asked = records().stream().map(member -> askHealth(member, timeout)).toList();
+        return asked.stream().flatMap(answer -> answer.join().stream()).toList(); // each has its own deadline
+    }
+
+    private CompletableFuture<Optional<NodeHealth>> askHealth(Member member, Duration timeout) {
+        var id = member.id();
+        if (id.equals(self.id())) {
+            var own = new Answer.Meta(
+                    Optional.empty(), node.commitIndex(), node.applied().at().index(), node.term(), version);
+            return CompletableFuture.completedFuture(healthOf(id, own, room.get()));
+        }
+        return client.asking(member.raftAddress(), new Question.Meta(), timeout)
+                .thenCombine(
+                        client.asking(member.raftAddress(), new Question.Room(), timeout),
+                        (log, disk) -> healthOf(id, log.answer(), disk.answer()).filter(_ -> log.isFrom(id)))
+                .exceptionally(_ -> Optional.empty()); // nodes() tells why
+    }
+
+    private static Optional<NodeHealth> healthOf(String id, Answer log, Answer disk) {
+        if (!(log instanceof Answer.Meta meta && disk instanceof Answer.RoomIs(var free, var reserve)))
+            return Optional.empty();
+        return Optional.of(new NodeHealth(id, meta.commitIndex() + 1, meta.appliedIndex() + 1, free, reserve));
     }
 
     @Override

@@ -73,6 +73,11 @@ public final class RoomWatch {
         return new DiskRoom(self, FreeSpace.of(folder), reserveBytes);
     }
 
+    /// The same as other nodes are told. Any thread.
+    public Answer.RoomIs answer() {
+        return new Answer.RoomIs(FreeSpace.of(folder), reserveBytes);
+    }
+
     /// The disks of the voters that told of theirs; none unless this node leads. Any thread.
     List<DiskRoom> voters() {
         return seen.voters;

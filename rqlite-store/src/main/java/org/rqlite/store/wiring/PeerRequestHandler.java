@@ -205,10 +205,7 @@ final class PeerRequestHandler implements PeerHandler {
                 isIn(now, cluster)
                         ? readIndex(now, from.member().id())
                         : new Answer.Refused("this node is not in cluster " + cluster);
-            case Question.Room _ -> {
-                var here = now.local().rooms().here();
-                yield new Answer.RoomIs(here.freeBytes(), here.reserveBytes());
-            }
+            case Question.Room _ -> now.local().rooms().answer();
             case Question.OfVerification about -> now.verifier().answer(about);
             case Question.OfRunning about -> now.registry().answer(about);
             case Question.Join _,

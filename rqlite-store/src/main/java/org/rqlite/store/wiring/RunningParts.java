@@ -129,7 +129,8 @@ record RunningParts(
                 readiness,
                 local.levels()::isRestoring,
                 local.leaderWait(),
-                consensus.counters());
+                consensus.counters(),
+                local.rooms()::answer);
     }
 
     private static TransactionRouting routing(ConsensusParts consensus, LocalParts local, Forwarding forwarding) {
