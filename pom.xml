@@ -39,6 +39,7 @@
     <module>rqlite-engine</module>
     <module>rqlite-security</module>
     <module>rqlite-store</module>
+    <module>rqlite-console</module>
     <module>rqlite-http</module>
     <module>rqlite-formation</module>
     <module>rqlite-backup</module>
@@ -62,6 +63,8 @@
     <legal.files>META-INF/*LICENSE*,META-INF/*NOTICE*,META-INF/license/**,META-INF/maven/*/*/LICENSE*</legal.files>
 
     <aws.version>2.59.7</aws.version>
+    <codemirror.version>5.65.19</codemirror.version>
+    <uplot.version>1.6.30</uplot.version>
     <failsafe.version>3.3.2</failsafe.version>
     <fastcsv.version>4.4.0</fastcsv.version>
     <flyway.version>12.11.0</flyway.version>
@@ -219,6 +222,11 @@
       <dependency>
         <groupId>org.rqlite</groupId>
         <artifactId>rqlite-testkit</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.rqlite</groupId>
+        <artifactId>rqlite-console</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -72,6 +72,11 @@
       <groupId>org.rqlite</groupId>
       <artifactId>rqlite-otlp</artifactId>
     </dependency>
+    <!-- nor the console -->
+    <dependency>
+      <groupId>org.rqlite</groupId>
+      <artifactId>rqlite-console</artifactId>
+    </dependency>
     <!-- for applications and tools; a node does not load it -->
     <dependency>
       <groupId>org.rqlite</groupId>
@@ -116,7 +121,7 @@
               <goal>unpack-dependencies</goal>
             </goals>
             <configuration>
-              <includeArtifactIds>rqlite-thirdparty-bcrypt,rqlite-thirdparty-ratis,rqlite-thirdparty-jetcd,rqlite-thirdparty-aws,rqlite-thirdparty-otlp</includeArtifactIds>
+              <includeArtifactIds>rqlite-console,rqlite-thirdparty-bcrypt,rqlite-thirdparty-ratis,rqlite-thirdparty-jetcd,rqlite-thirdparty-aws,rqlite-thirdparty-otlp</includeArtifactIds>
               <includes>META-INF/legal/**</includes>
               <fileMappers>
                 <org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>

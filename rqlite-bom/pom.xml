@@ -74,6 +74,11 @@
       </dependency>
       <dependency>
         <groupId>org.rqlite</groupId>
+        <artifactId>rqlite-console</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.rqlite</groupId>
         <artifactId>rqlite-storage-file</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 
 /// The project's own text files.
 final class SourceTree {
-    private static final Set<String> FOREIGN = Set.of("target", ".git", ".idea", ".vscode", "data");
+    private static final Set<String> FOREIGN = Set.of("target", ".git", ".idea", ".vscode", "data", "node_modules");
 
     private SourceTree() {}
 
