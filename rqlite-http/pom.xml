@@ -58,6 +58,11 @@
       <artifactId>rqlite-testkit</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.rqlite</groupId>
+      <artifactId>rqlite-console</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

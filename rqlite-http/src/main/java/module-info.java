@@ -27,4 +27,6 @@ module org.rqlite.http {
     // the driver knows failures by the codes of the HTTP API, also in an embedded node
     exports org.rqlite.http.result to
             org.rqlite.embedded;
+
+    uses org.rqlite.api.ConsoleFiles;
 }

@@ -22,6 +22,7 @@ import org.rqlite.api.Halt;
 import org.rqlite.api.Services;
 import org.rqlite.api.disco.HostPort;
 import org.rqlite.api.metrics.Metrics;
+import org.rqlite.http.console.Console;
 import org.rqlite.http.guard.Deadlines;
 import org.rqlite.http.guard.Guard;
 import org.rqlite.http.guard.GuardedSocketOptions;
@@ -44,15 +45,14 @@ public final class HttpServer implements AutoCloseable {
     private final WebServer server;
     private final Guard guard;
     private final ListenerWatch watch;
-    private final WriteQueue queue;
+    private final Node node;
     private final InetSocketAddress address;
 
-    private HttpServer(
-            WebServer server, Guard guard, ListenerWatch watch, WriteQueue queue, InetSocketAddress address) {
+    private HttpServer(WebServer server, Guard guard, ListenerWatch watch, Node node, InetSocketAddress address) {
         this.server = server;
         this.guard = guard;
         this.watch = watch;
-        this.queue = queue;
+        this.node = node;
         this.address = address;
     }
 
@@ -110,7 +110,8 @@ public final class HttpServer implements AutoCloseable {
                 parts.halt(),
                 parts.metrics(),
                 parts.variables(),
-                security);
+                security,
+                Console.find(parts.services(), parts.metrics()));
         var limits = config.limits();
         var memory = new MemoryBudget(limits.memoryBytes());
         var front = new Front(
@@ -133,7 +134,8 @@ public final class HttpServer implements AutoCloseable {
         }
         if (config.shared()) guard.idleTimer().end(reachable(bound));
         var watch = ListenerWatch.start(reachable(bound), WATCH_PERIOD, parts.halt());
-        return new HttpServer(server, guard, watch, queue, bound);
+        node.console().ifPresent(Console::start);
+        return new HttpServer(server, guard, watch, node, bound);
     }
 
     private static int connectionsMax(HttpConfig config, ApiSecurity security) {
@@ -223,13 +225,14 @@ public final class HttpServer implements AutoCloseable {
     /// Takes no more queued writes, and writes those that are queued, for at most the grace; all else is served on.
     /// For a node to do before it can no longer write. May be called twice.
     public void stopQueue() {
-        queue.close();
+        node.queue().close();
     }
 
     /// Stops accepting, lets running requests finish within the grace, cuts the rest. May be called twice.
     @Override
     public void close() {
         stopQueue();
+        node.console().ifPresent(Console::stop);
         watch.close();
         guard.endSilent();
         server.stop();

@@ -5,7 +5,10 @@ import io.helidon.http.HeaderNames;
 import io.helidon.http.HeaderValues;
 import io.helidon.http.Status;
 import java.util.Collections;
+import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.rqlite.api.DatabaseException;
 import org.rqlite.api.OverloadedException;
 import org.rqlite.api.RefusedException;
@@ -30,6 +33,7 @@ final class Access {
             Endpoint.TX,
             Endpoint.SQL,
             Endpoint.RUNNING,
+            Endpoint.STATS,
             Endpoint.STATUS,
             Endpoint.NODES,
             Endpoint.LEADER,
@@ -67,11 +71,20 @@ final class Access {
         return allows(exchange, Endpoint.REQUEST, exchange.credentials());
     }
 
+    /// Everything that a client with these credentials may do.
+    List<Permission> permissions(Exchange exchange, Credentials credentials) {
+        return Stream.of(Permission.values())
+                .filter(one -> allows(exchange, credentials, granted -> granted.contains(one)))
+                .toList();
+    }
+
     private boolean allows(Exchange exchange, Endpoint endpoint, Credentials credentials) {
+        return allows(exchange, credentials, granted -> suffice(granted, endpoint, exchange));
+    }
+
+    private boolean allows(Exchange exchange, Credentials credentials, Predicate<Set<Permission>> suffices) {
         try {
-            return !authorizer.isEnabled()
-                    || authorizer.allows(
-                            credentials, exchange.clientAddress(), granted -> suffice(granted, endpoint, exchange));
+            return !authorizer.isEnabled() || authorizer.allows(credentials, exchange.clientAddress(), suffices);
         } catch (TooManyGuessesException e) {
             refused.increment();
             exchange.header(HeaderValues.create(HeaderNames.RETRY_AFTER, e.seconds()));
@@ -90,14 +103,17 @@ final class Access {
             case LOAD, BOOT -> granted.contains(Permission.LOAD);
             case STATUS -> granted.contains(Permission.STATUS) || asksWhereToJoin(granted, exchange);
             case NODES, LICENSES, VARIABLES, PROFILE, METRICS, OPENAPI -> granted.contains(Permission.STATUS);
-            case RUNNING -> granted.containsAll(Permission.LISTING);
+            case RUNNING, STATS -> granted.containsAll(Permission.LISTING);
             case CANCEL -> granted.containsAll(Permission.CANCELLING);
             case READYZ -> granted.contains(Permission.READY);
             case REMOVE -> granted.contains(Permission.REMOVE);
             case LEADER -> granted.contains(Permission.LEADER_OPS);
             case SNAPSHOT, REAP -> granted.contains(Permission.SNAPSHOT);
             case VERIFY -> granted.contains(exchange.isPost() ? Permission.SNAPSHOT : Permission.STATUS);
-            case CONSOLE -> granted.contains(Permission.UI);
+            case CONSOLE ->
+                granted.contains(Permission.UI)
+                        && (granted.contains(Permission.STATUS)
+                                || !exchange.path().equals(ConsoleEndpoint.CLUSTER));
             case ROOT, CONSOLE_REDIRECT, OTHER -> true;
         };
     }

@@ -16,6 +16,7 @@ enum Endpoint {
     SQL("/db/sql", false, "http.sql_analyze"),
     RUNNING(RunningEndpoint.PATH, true, ""),
     CANCEL(RunningEndpoint.PATH + "/", false, ""),
+    STATS("/db/stats", true, ""),
     STATUS("/status", false, "http.num_status"),
     NODES("/nodes", false, ""),
     READYZ("/readyz", false, "http.num_readyz"),

@@ -151,7 +151,12 @@ final class Exchange {
     }
 
     String contentType() {
-        return request.headers().first(HeaderNames.CONTENT_TYPE).orElse("");
+        return requestHeader(HeaderNames.CONTENT_TYPE);
+    }
+
+    /// Empty if the request has none of this name.
+    String requestHeader(HeaderName name) {
+        return request.headers().first(name).orElse("");
     }
 
     byte[] body() {

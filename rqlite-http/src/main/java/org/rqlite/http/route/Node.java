@@ -2,6 +2,7 @@
 package org.rqlite.http.route;
 
 import java.util.Collections;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -10,6 +11,7 @@ import org.rqlite.api.DiagnosticSource;
 import org.rqlite.api.Halt;
 import org.rqlite.api.Services;
 import org.rqlite.api.metrics.Metrics;
+import org.rqlite.http.console.Console;
 import org.rqlite.http.queue.WriteQueue;
 import org.rqlite.security.ApiSecurity;
 
@@ -23,6 +25,7 @@ import org.rqlite.security.ApiSecurity;
 /// @param metrics what is counted
 /// @param variables what `/debug/vars` shows besides, by name
 /// @param security who is let in
+/// @param console empty if its module is left out
 public record Node(
         Database database,
         Supplier<Services> services,
@@ -31,7 +34,8 @@ public record Node(
         Halt halt,
         Metrics metrics,
         SortedMap<String, DiagnosticSource> variables,
-        ApiSecurity security) {
+        ApiSecurity security,
+        Optional<Console> console) {
     /// Copies `status` and `variables`.
     public Node {
         status = Collections.unmodifiableSortedMap(new TreeMap<>(status));

@@ -28,7 +28,8 @@ final class Routes {
     private final RunningEndpoint running;
     private final StatusEndpoint status;
     private final SqlEndpoint sql = new SqlEndpoint();
-    private final ConsoleEndpoint console = new ConsoleEndpoint();
+    private final ConsoleEndpoint console;
+    private final CrossSiteCheck crossSite;
     private final MetricsEndpoint metrics;
     private final ProfileEndpoint profile = new ProfileEndpoint();
     private final LicensesEndpoint licenses = new LicensesEndpoint();
@@ -38,6 +39,8 @@ final class Routes {
         var redirects = new Redirects(node.services(), counters);
         var servedBy = new ServedBy(addresses.advertised());
         this.access = new Access(node.security().authorizer(), node.metrics());
+        this.console = new ConsoleEndpoint(node, access);
+        this.crossSite = new CrossSiteCheck(addresses.allowOrigin());
         this.data = new DataEndpoint(node.database(), redirects, servedBy, counters);
         this.queue =
                 new QueueEndpoint(node.queue(), node.services(), node.security().authorizer(), counters);
@@ -61,6 +64,7 @@ final class Routes {
             return;
         }
         exchange.parseParameters();
+        crossSite.check(exchange);
         var credentials = exchange.credentials();
         if (access.admits(exchange, endpoint, credentials)) {
             ScopedValue.where(Caller.CURRENT, credentials).run(() -> route(exchange, endpoint));
@@ -80,6 +84,7 @@ final class Routes {
             case BOOT -> load.boot(exchange);
             case SQL -> sql.sql(exchange);
             case RUNNING -> running.list(exchange);
+            case STATS -> running.statistics(exchange);
             case CANCEL -> running.cancel(exchange);
             case STATUS -> status.status(exchange);
             case NODES -> cluster.nodes(exchange);
@@ -109,7 +114,7 @@ final class Routes {
             case QUERY, SQL, VERIFY -> getsOrPosts(exchange);
             case BACKUP, READYZ, METRICS -> allowedText(exchange, exchange.isGet());
             case LOAD, BOOT, SNAPSHOT, REAP -> allowedText(exchange, exchange.isPost());
-            case RUNNING, STATUS, NODES, OPENAPI -> gets(exchange);
+            case RUNNING, STATS, STATUS, NODES, OPENAPI -> gets(exchange);
             case CANCEL, REMOVE -> allowedText(exchange, exchange.isDelete());
             case VARIABLES -> allowed(exchange, !exchange.isHead());
             case PROFILE -> allowedText(exchange, !exchange.isHead());

@@ -4,6 +4,7 @@ package org.rqlite.http.route;
 import io.helidon.http.Status;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -13,10 +14,12 @@ import org.rqlite.api.Diagnostic;
 import org.rqlite.api.RunningRequests.Entry;
 import org.rqlite.api.RunningRequests.Listing;
 import org.rqlite.api.Services;
+import org.rqlite.api.StatementStatistics;
 import org.rqlite.http.json.DiagnosticJson;
 import org.rqlite.http.params.RequestFault;
 
-/// `/db/running` lists the requests that are running or waiting, and `/db/running/ID` cancels one.
+/// `/db/running` lists the requests that are running or waiting, and `/db/running/ID` cancels one. `/db/stats` sums
+/// up those that have ended.
 final class RunningEndpoint {
     static final String PATH = "/db/running";
 
@@ -35,6 +38,28 @@ final class RunningEndpoint {
         } catch (DatabaseException e) {
             throw fault(e, "list");
         }
+    }
+
+    void statistics(Exchange exchange) {
+        var statistics = services.get().running().statistics();
+        var entries = statistics.entries().stream().map(RunningEndpoint::totals).toList();
+        var section = Diagnostic.section(
+                Map.of("evicted", Diagnostic.of(statistics.evicted()), "statements", new Diagnostic.Items(entries)));
+        exchange.json(json -> DiagnosticJson.write(section, json));
+    }
+
+    private static Diagnostic totals(StatementStatistics.Entry entry) {
+        return Diagnostic.section(Map.of(
+                "sql", Diagnostic.of(entry.sql()),
+                "calls", Diagnostic.of(entry.calls()),
+                "errors", Diagnostic.of(entry.errors()),
+                "rows", Diagnostic.of(entry.rows()),
+                "total_time", seconds(entry.total()),
+                "max_time", seconds(entry.max())));
+    }
+
+    private static Diagnostic seconds(Duration time) {
+        return new Diagnostic.Measure(time.toNanos() / 1e9);
     }
 
     /// Answers 202, not 200: the request was only asked to stop, and a write that is in the log goes on.

@@ -35,7 +35,7 @@ import org.rqlite.security.Permission;
 class AccessTest {
     private static final List<String> USERS = Stream.concat(
                     Stream.of(Permission.values()).map(Permission::word),
-                    Stream.of("all", "execute+query", "status+query", "status+execute"))
+                    Stream.of("all", "execute+query", "status+query", "status+execute", "ui+status"))
             .toList();
 
     @TempDir
@@ -50,21 +50,24 @@ class AccessTest {
         "POST /db/queryX, query execute+query status+query",
         "POST /db/request, execute+query",
         "GET /db/sql?q=x, query execute+query status+query",
+        "GET /db/stats, status+query",
+        "GET /console/api/session, ui ui+status",
+        "GET /console/api/cluster, ui+status",
         "GET /db/running, status+query",
         "DELETE /db/running/1-0123abcd-1, status+execute",
         "GET /db/backup, backup",
         "POST /db/load, load",
         "POST /boot, load",
-        "GET /status, status status+query status+execute",
-        "GET /status?key=cluster, status status+query status+execute",
-        "GET /status?key=cluster.addr, status join join-read-only join-read-replica status+query status+execute",
-        "GET /nodes?key=cluster.addr, status status+query status+execute",
-        "GET /licenses, status status+query status+execute",
-        "GET /debug/vars, status status+query status+execute",
-        "GET /debug/pprof/, status status+query status+execute",
-        "GET /metrics, status status+query status+execute",
-        "GET /openapi.json, status status+query status+execute",
-        "GET /debug/verify, status status+query status+execute",
+        "GET /status, status ui+status status+query status+execute",
+        "GET /status?key=cluster, status ui+status status+query status+execute",
+        "GET /status?key=cluster.addr, status ui+status join join-read-only join-read-replica status+query status+execute",
+        "GET /nodes?key=cluster.addr, status ui+status status+query status+execute",
+        "GET /licenses, status ui+status status+query status+execute",
+        "GET /debug/vars, status ui+status status+query status+execute",
+        "GET /debug/pprof/, status ui+status status+query status+execute",
+        "GET /metrics, status ui+status status+query status+execute",
+        "GET /openapi.json, status ui+status status+query status+execute",
+        "GET /debug/verify, status ui+status status+query status+execute",
         "POST /debug/verify, snapshot",
         "POST /snapshot, snapshot",
         "POST /reap, snapshot",
@@ -73,7 +76,7 @@ class AccessTest {
         "DELETE /remove, remove",
         "GET /leader, leader-ops",
         "POST /leader, leader-ops",
-        "GET /console/, ui"
+        "GET /console/, ui ui+status"
     })
     void eachEndpointLetsInWhoHasItsPermissionAndNobodyElse(String request, String users) throws IOException {
         try (var node = start()) {

@@ -36,7 +36,7 @@ class ConsoleEndpointTest {
         "/console/, text/html; charset=utf-8, rqlite",
         "/console/index.html, text/html; charset=utf-8, rqlite",
         "/console/static/css/style.css, text/css; charset=utf-8, font",
-        "/console/static/js/app.js, text/javascript; charset=utf-8, /db/request",
+        "/console/static/js/app.js, text/javascript; charset=utf-8, import",
         "/console/static/favicon.ico, image/x-icon, ''"
     })
     void servesThePageAndWhatItIsMadeOf(String path, String type, String part) throws IOException {
@@ -45,7 +45,9 @@ class ConsoleEndpointTest {
         assertThat(answer.status()).isEqualTo(200);
         assertThat(answer.headers())
                 .containsEntry("content-type", type)
-                .containsEntry("content-security-policy", "default-src 'self'; frame-ancestors 'none'")
+                .containsEntry(
+                        "content-security-policy",
+                        "default-src 'self'; base-uri 'none'; form-action 'none'; object-src 'none'; frame-ancestors 'none'")
                 .containsEntry("x-content-type-options", "nosniff");
         assertThat(answer.body()).contains(part).isNotEmpty();
     }
@@ -56,7 +58,7 @@ class ConsoleEndpointTest {
                 RawClient.exchange(node.address(), RawClient.get("/console/")).body();
         var files = FILE.matcher(page).results().map(found -> found.group(1)).toList();
 
-        assertThat(files).hasSize(3);
+        assertThat(files).hasSize(11);
         for (var file : files) {
             assertThat(RawClient.exchange(node.address(), RawClient.get("/console/" + file))
                             .status())
@@ -66,7 +68,16 @@ class ConsoleEndpointTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"static/", "favicon.ico", "../status", "%2e%2e/LICENSE", "app.js"})
+    @ValueSource(
+            strings = {
+                "static/",
+                "favicon.ico",
+                "../status",
+                "%2e%2e/LICENSE",
+                "app.js",
+                "static/../index.html",
+                "static/js"
+            })
     void saysThatThereIsNoSuchPage(String name) throws IOException {
         var answer = RawClient.exchange(node.address(), RawClient.get("/console/" + name));
 
