@@ -88,6 +88,10 @@ scenario("the editor completes, runs, explains, remembers and downloads exactly"
   );
   assert.match(String(await download(page, "Download JSON")), /\[-9223372036854775807,1\.0,null,"",{"blob":"AP8="},/);
 
+  await type(page, `SELECT '=1+1' "@a", -5 b`);
+  await sees(page.locator("td"), "=1+1");
+  assert.equal(String(await download(page, "Download for a spreadsheet")), "\ufeff'@a,b\r\n'=1+1,-5\r\n");
+
   await type(page, `DELETE FROM orders WHERE id IN (SELECT big FROM "${MARKUP}")`, "Tab");
   await page.keyboard.press("Tab");
   await page.keyboard.press("Enter");

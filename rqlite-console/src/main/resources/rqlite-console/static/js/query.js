@@ -54,10 +54,14 @@ async function resultCard({ columns, total, cut, changed, time }) {
     rows.firstElementChild?.scrollTo({ top: 0 });
   }
   await turn(0);
-  const downloads = ["csv", "json"].map((type) =>
-    button(`Download ${type.toUpperCase()}`, () =>
+  const downloads = [
+    ["Download for a spreadsheet", "spreadsheet", "result.csv"],
+    ["Download CSV", "csv", "result.csv"],
+    ["Download JSON", "json", "result.json"],
+  ].map(([label, type, name]) =>
+    button(label, () =>
       call(type).then(
-        (blob) => save(blob, `result.${type}`),
+        (blob) => save(blob, name),
         (error) => rows.append(failure(error)),
       ),
     ),

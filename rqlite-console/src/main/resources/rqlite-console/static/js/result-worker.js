@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Fetches, parses and keeps one result, so that the page never holds more than the rows that it shows.
 import { request } from "./api.js";
-import { cell, csv, json, parseExactly } from "./values.js";
+import { cell, csv, json, parseExactly, spreadsheet } from "./values.js";
 
 const ROWS_MAX = 1_000_000;
 const BYTES_MAX = 200_000_000;
@@ -51,6 +51,7 @@ const methods = {
   },
   slice: (from, to) => rows.slice(from, to).map((row) => row.map(cell)),
   csv: () => new Blob([csv(columns, rows)], { type: "text/csv" }),
+  spreadsheet: () => new Blob([spreadsheet(columns, rows)], { type: "text/csv" }),
   json: () => new Blob([json(columns, rows)], { type: "application/json" }),
 };
 

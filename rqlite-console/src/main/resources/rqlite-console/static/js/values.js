@@ -45,6 +45,20 @@ export function csv(columns, rows) {
     .join("");
 }
 
+// A spreadsheet may split at another delimiter than ours, so a formula can also begin behind one.
+const FORMULA = /^(?=[\t\r]|\s*[-=+@＝＋－＠])|(?<=[,;\t\r\n])(?="?[-=+@])/g;
+
+/**
+ * CSV with a byte order mark, and an apostrophe before text that would become a formula.
+ * @type {(columns: string[], rows: Value[][]) => string}
+ */
+export function spreadsheet(columns, rows) {
+  /** @param {string} text */
+  const inert = (text) => text.replace(FORMULA, "'");
+  const safe = rows.map((row) => row.map((value) => (typeof value === "string" ? inert(value) : value)));
+  return `\ufeff${csv(columns.map(inert), safe)}`;
+}
+
 /**
  * Rows are arrays, because two columns may have the same name.
  * @type {(columns: string[], rows: Value[][]) => string}
