@@ -118,6 +118,20 @@ class ShellTerminalIT {
         }
     }
 
+    @Tag("full")
+    @Test
+    void controlZSuspendsItAndKeepsTheInput() {
+        try (var terminal =
+                new Tmux(admin.under("bash", "-mc", "\"$@\"; echo suspended; read -r; fg >/dev/null", "bash"))) {
+            terminal.prompt().type("SELECT 6").await("SELECT 6").press("C-z").await("suspended");
+
+            terminal.type("\r")
+                    .awaitMatch("(?s).*suspended.*SELECT 6")
+                    .type(" * 7 AS n;\r")
+                    .await("│ 42 │");
+        }
+    }
+
     @Test
     void pagesWatchesAndShowsProgress() {
         Prerequisites.program("less");

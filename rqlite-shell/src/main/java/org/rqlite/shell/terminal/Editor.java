@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Objects;
+import org.jline.keymap.KeyMap;
 import org.jline.reader.EOFError;
 import org.jline.reader.EndOfFileException;
 import org.jline.reader.LineReader;
@@ -15,6 +17,8 @@ import org.jline.reader.LineReaderBuilder;
 import org.jline.reader.ParsedLine;
 import org.jline.reader.Parser;
 import org.jline.reader.UserInterruptException;
+import org.jline.reader.Widget;
+import org.jline.terminal.Attributes;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
 import org.rqlite.shell.command.Entries;
@@ -84,6 +88,9 @@ public final class Editor implements AutoCloseable {
             terminal.flush();
             interrupt.raise();
         });
+        var modes = terminal.getAttributes();
+        Objects.requireNonNull(reader.getKeyMaps().get(LineReader.MAIN))
+                .bind((Widget) () -> suspend(modes), KeyMap.ctrl('Z'));
         while (!shell.hasEnded()) {
             try {
                 shell.enter(reader.readLine(literal(shell.prompt())));
@@ -93,6 +100,24 @@ public final class Editor implements AutoCloseable {
             } catch (EndOfFileException | IOError _) {
                 return;
             }
+        }
+    }
+
+    /// While it edits, JLine takes Ctrl-Z as a key, and the kernel stops nothing.
+    private boolean suspend(Attributes modes) {
+        var editing = terminal.getAttributes();
+        terminal.setAttributes(modes);
+        try {
+            return new ProcessBuilder("sh", "-c", "kill -TSTP 0")
+                            .start()
+                            .onExit()
+                            .join()
+                            .exitValue()
+                    == 0;
+        } catch (IOException _) {
+            return false; // JLine rings the bell
+        } finally {
+            terminal.setAttributes(editing);
         }
     }
 
