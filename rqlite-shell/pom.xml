@@ -14,6 +14,11 @@
   <name>rqlite shell</name>
   <description>The command-line client.</description>
 
+  <properties>
+    <maven.install.skip>true</maven.install.skip>
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.rqlite</groupId>
