@@ -90,6 +90,15 @@ public sealed interface Entry {
         public static final int LEVEL = 4;
     }
 
+    /// New content for a section of the record. From feature level [#LEVEL] on.
+    ///
+    /// @param name of the section
+    /// @param content empty to remove the section
+    record SectionSet(String name, Bytes content) implements RecordChange {
+        /// The feature level that knows this entry.
+        public static final int LEVEL = 4;
+    }
+
     /// All members know a higher feature level (S5). Nothing if the level is as high already.
     ///
     /// @param level lowest that any member knows, at least 1

@@ -31,6 +31,7 @@ public final class EntryCodec {
     /// | 4 | an entry that switches foreign keys; a column named `dbstat` |
     /// | 4 | the entry that notes a failed automatic restore in the record |
     /// | 4 | requests in the exact form; requests and loads with keys; transactions and their fence |
+    /// | 4 | sections of the record, and the features that keep their state in one |
     public static final int VERSION = 4;
 
     private static final int FIRST = 1; // of all kinds of entries that there are
@@ -47,6 +48,7 @@ public final class EntryCodec {
     private static final int FOREIGN_KEYS_SET = 10;
     private static final int RESTORE_ENDED = 11;
     private static final int KEYED_LOAD = 12;
+    private static final int SECTION_SET = 13;
 
     private EntryCodec() {}
 
@@ -100,6 +102,12 @@ public final class EntryCodec {
                 yield out.toArray();
             }
             case Entry.ForeignKeysSet(var on) -> foreignKeys(on);
+            case Entry.SectionSet(var name, var content) -> {
+                var out = start(SECTION_SET, 64 + content.size());
+                out.putText(name);
+                out.putRun(content.toArray());
+                yield out.toArray();
+            }
             case Entry.LevelRaised raised -> {
                 var out = start(LEVEL_RAISED, 8);
                 out.putVar(raised.level());
@@ -169,6 +177,7 @@ public final class EntryCodec {
             case LEVEL_RAISED -> decodeLevel(in);
             case FOREIGN_KEYS_SET -> new Entry.ForeignKeysSet(in.getFlag());
             case RESTORE_ENDED -> new Entry.RestoreEnded(in.getFlag());
+            case SECTION_SET -> new Entry.SectionSet(in.getText(), Bytes.copyOf(in.getRun()));
             case CHECK -> new Entry.Check(getPosition(in));
             case LOAD -> new Entry.Load(in.getUuid(), in.getVar(), in.getLong());
             case KEYED_LOAD -> new Entry.Load(in.getUuid(), in.getVar(), in.getLong(), Optional.of(LoggedKey.get(in)));
@@ -187,8 +196,13 @@ public final class EntryCodec {
     public static Optional<Entry.RecordChange> decodeRecordChange(ByteBuffer bytes) {
         if (bytes.remaining() < 2) return Optional.empty();
         return switch (bytes.get(bytes.position() + 1)) {
-            case FOUNDED, MEMBER_ANNOUNCED, MEMBER_REMOVED, LEVEL_RAISED, FOREIGN_KEYS_SET, RESTORE_ENDED ->
-                Optional.of((Entry.RecordChange) decode(bytes));
+            case FOUNDED,
+                    MEMBER_ANNOUNCED,
+                    MEMBER_REMOVED,
+                    LEVEL_RAISED,
+                    FOREIGN_KEYS_SET,
+                    RESTORE_ENDED,
+                    SECTION_SET -> Optional.of((Entry.RecordChange) decode(bytes));
             default -> Optional.empty();
         };
     }

@@ -11,11 +11,12 @@ import org.rqlite.engine.log.ReplicatedRecord.Upload;
 /// The bytes of a [ReplicatedRecord], as the markers and the founding entry hold them: a version byte, then its
 /// parts. In the markers, the slots of idempotency keys may go with it: version 4, the slots, then the record.
 public final class RecordCodec {
-    private static final int VERSION = 5;
+    private static final int VERSION = 6;
     private static final int WITH_LAST_INSERT_ID = 2; // version of the record, and feature level
     private static final int RESTORE_FAILED = 3; // this version says so by itself, and has no other new part
     private static final int WITH_KEYS = 4;
     private static final int WITH_FENCE = 5; // and with a flag for a failed restore
+    private static final int WITH_SECTIONS = 6; // and with all that version 5 has
     private static final int MEMBER_SIZE_MIN = 22;
 
     private RecordCodec() {}
@@ -67,10 +68,12 @@ public final class RecordCodec {
     }
 
     static void put(ByteWriter out, ReplicatedRecord record) {
-        var fenced = record.connection().fence() != 0;
+        var hasSections = !record.sections().equals(Sections.NONE);
+        var fenced = record.connection().fence() != 0 || hasSections;
         var keepsId = record.featureLevel() >= WITH_LAST_INSERT_ID || record.restoreFailed() || fenced;
         if (fenced) {
-            out.put(WITH_FENCE);
+            out.put(hasSections ? WITH_SECTIONS : WITH_FENCE);
+            if (hasSections) record.sections().put(out);
             out.putLong(record.connection().fence());
             out.putFlag(record.restoreFailed());
         } else if (record.restoreFailed()) {
@@ -100,8 +103,9 @@ public final class RecordCodec {
         var version = in.get();
         if (version > VERSION) throw new UnknownEntryException("record", version, VERSION);
         if (version == 0 || version == WITH_KEYS) throw new EntryFormatException("record without version");
-        var fence = version == WITH_FENCE ? in.getLong() : 0;
-        var restoreFailed = version == WITH_FENCE ? in.getFlag() : version == RESTORE_FAILED;
+        var sections = version == WITH_SECTIONS ? Sections.get(in) : Sections.NONE;
+        var fence = version >= WITH_FENCE ? in.getLong() : 0;
+        var restoreFailed = version >= WITH_FENCE ? in.getFlag() : version == RESTORE_FAILED;
         var clusterId = in.getUuid();
         var foreignKeysFlag = in.getFlag();
         var featureLevel = in.getSmall();
@@ -115,7 +119,15 @@ public final class RecordCodec {
                 ? Optional.of(new Upload(in.getUuid(), in.getSmall(), in.getSmall()))
                 : Optional.<Upload>empty();
         return new ReplicatedRecord(
-                clusterId, foreignKeysFlag, featureLevel, connection, lastTimeMillis, members, upload, restoreFailed);
+                clusterId,
+                foreignKeysFlag,
+                featureLevel,
+                connection,
+                lastTimeMillis,
+                members,
+                upload,
+                restoreFailed,
+                sections);
     }
 
     /// Writes one member.

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 /// @param members sorted by id
 /// @param upload the chunked request under way, if any (S8)
 /// @param restoreFailed whether the cluster began empty because its automatic restore failed (S15)
+/// @param sections the state of features that came with level 4 or later
 public record ReplicatedRecord(
         UUID clusterId,
         boolean foreignKeysFlag,
@@ -27,13 +28,14 @@ public record ReplicatedRecord(
         long lastTimeMillis,
         List<Member> members,
         Optional<Upload> upload,
-        boolean restoreFailed) {
+        boolean restoreFailed,
+        Sections sections) {
     /// Copies `members`.
     public ReplicatedRecord {
         members = List.copyOf(members);
     }
 
-    /// The record of a cluster whose restore has not failed.
+    /// The record of a cluster whose restore has not failed, without sections.
     public ReplicatedRecord(
             UUID clusterId,
             boolean foreignKeysFlag,
@@ -42,7 +44,16 @@ public record ReplicatedRecord(
             long lastTimeMillis,
             List<Member> members,
             Optional<Upload> upload) {
-        this(clusterId, foreignKeysFlag, featureLevel, connection, lastTimeMillis, members, upload, false);
+        this(
+                clusterId,
+                foreignKeysFlag,
+                featureLevel,
+                connection,
+                lastTimeMillis,
+                members,
+                upload,
+                false,
+                Sections.NONE);
     }
 
     /// The record behind a change.
@@ -68,10 +79,20 @@ public record ReplicatedRecord(
                         lastTimeMillis,
                         members,
                         upload,
-                        restoreFailed);
+                        restoreFailed,
+                        sections);
             case Entry.RestoreEnded(var failed) ->
                 new ReplicatedRecord(
-                        clusterId, foreignKeysFlag, featureLevel, connection, lastTimeMillis, members, upload, failed);
+                        clusterId,
+                        foreignKeysFlag,
+                        featureLevel,
+                        connection,
+                        lastTimeMillis,
+                        members,
+                        upload,
+                        failed,
+                        sections);
+            case Entry.SectionSet(var name, var content) -> withSections(sections.with(name, content));
             case Entry.LevelRaised(var level) ->
                 new ReplicatedRecord(
                         clusterId,
@@ -81,8 +102,23 @@ public record ReplicatedRecord(
                         lastTimeMillis,
                         members,
                         upload,
-                        restoreFailed);
+                        restoreFailed,
+                        sections);
         };
+    }
+
+    /// A copy with other sections.
+    public ReplicatedRecord withSections(Sections others) {
+        return new ReplicatedRecord(
+                clusterId,
+                foreignKeysFlag,
+                featureLevel,
+                connection,
+                lastTimeMillis,
+                members,
+                upload,
+                restoreFailed,
+                others);
     }
 
     private ReplicatedRecord withMembers(Stream<Member> others) {
@@ -94,7 +130,8 @@ public record ReplicatedRecord(
                 lastTimeMillis,
                 others.sorted(Comparator.comparing(Member::id)).toList(),
                 upload,
-                restoreFailed);
+                restoreFailed,
+                sections);
     }
 
     /// One member.

@@ -25,9 +25,9 @@ final class RandomEntries {
     }
 
     Entry next() {
-        return switch (random.nextInt(11)) {
+        return switch (random.nextInt(12)) {
             case 0 -> new Entry.Abort(uuid());
-            case 1 -> new Entry.Founded(record());
+            case 1 -> new Entry.Founded(record().after(new Entry.SectionSet("any", bytes(3))));
             case 2 -> new Entry.MemberAnnounced(member());
             case 3 -> {
                 var of = random.nextInt(1, 1000);
@@ -39,6 +39,7 @@ final class RandomEntries {
             case 7 -> new Entry.Check(position());
             case 8 -> new Entry.ForeignKeysSet(random.nextBoolean());
             case 9 -> new Entry.RestoreEnded(random.nextBoolean());
+            case 10 -> new Entry.SectionSet(member().id(), bytes(200));
             default -> batch();
         };
     }
@@ -93,7 +94,8 @@ final class RandomEntries {
                 random.nextBoolean()
                         ? Optional.of(new ReplicatedRecord.Upload(uuid(), random.nextInt(9), random.nextInt(10, 400)))
                         : Optional.empty(),
-                random.nextBoolean());
+                random.nextBoolean(),
+                Sections.NONE);
     }
 
     ReplicatedRecord.Member member() {

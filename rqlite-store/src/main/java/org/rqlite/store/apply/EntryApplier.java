@@ -391,6 +391,7 @@ public final class EntryApplier {
                 timeMillis,
                 r.members(),
                 upload,
-                r.restoreFailed());
+                r.restoreFailed(),
+                r.sections());
     }
 }

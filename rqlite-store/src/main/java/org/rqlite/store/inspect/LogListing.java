@@ -107,6 +107,7 @@ public final class LogListing {
             case Entry.ForeignKeysSet(var on) -> other(at, "cluster", "-fk=" + on);
             case Entry.RestoreEnded(var failed) ->
                 other(at, "cluster", failed ? "restore failed" : "restore succeeded");
+            case Entry.SectionSet(var name, var _) -> other(at, "cluster", "new state of " + name);
             case Entry.LevelRaised(var level) -> other(at, "cluster", "feature level " + level);
         };
     }

@@ -49,6 +49,7 @@ public final class ClusterMembership implements Formation, AutoCloseable {
     private final Admission admission;
     private final RemovalAndStepDown removals;
     private final RecordKeeper membership;
+    private final MemberWishes wishes;
     private final LeaderWatch watch;
     private final MemberWatch members;
     private final MissingVoters lost;
@@ -75,6 +76,7 @@ public final class ClusterMembership implements Formation, AutoCloseable {
                 new Admission(self, raft, book, callers, announcing, changes, lost, new JoinCounters(parts.metrics()));
         this.removals = new RemovalAndStepDown(self, raft, book, parts.client(), changes);
         this.membership = new RecordKeeper(self, founding, book, admission::isUnderWay);
+        this.wishes = new MemberWishes(self, book, parts.client());
         this.watch = new LeaderWatch(self, book);
         this.members = new MemberWatch(book);
         this.addresses = new AddressFile(self.dataFolder());
@@ -266,6 +268,11 @@ public final class ClusterMembership implements Formation, AutoCloseable {
         return lost.hasMembers() ? lost.line() : announcing.waitingFor();
     }
 
+    /// What the flags of the members ask of the replicated record.
+    public MemberWishes wishes() {
+        return wishes;
+    }
+
     /// Where this node's log ends; empty if it belongs to no cluster.
     public Optional<LogEnd> logEnd() {
         var last = raft.view().last();
@@ -305,6 +312,7 @@ public final class ClusterMembership implements Formation, AutoCloseable {
         lost.note(from);
         return switch (question) {
             case Question.Join(var voter) -> Optional.of(admission.answer(from, voter));
+            case Question.Wishes _ -> Optional.of(new Answer.WishesAre(self.wishes()));
             case Question.Notify _ -> Optional.of(announcing.heard(from));
             case Question.Consent consent -> Optional.of(consent(from, consent));
             case Question.Hello hello -> Optional.of(hello(hello));
@@ -325,6 +333,7 @@ public final class ClusterMembership implements Formation, AutoCloseable {
     public void look() {
         watch.look(raft);
         members.look(raft.members());
+        wishes.keep(raft.members());
         lost.look();
         membership.warnOfForeignKeys(raft);
         membership.tend(raft);

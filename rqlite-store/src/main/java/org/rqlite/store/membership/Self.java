@@ -6,8 +6,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.rqlite.api.Bytes;
 import org.rqlite.engine.log.EntryCodec;
 import org.rqlite.engine.log.ReplicatedRecord.Member;
+import org.rqlite.engine.log.Sections;
 import org.rqlite.store.disk.NodeFile;
 import org.rqlite.store.founding.Candidate;
 import org.rqlite.store.founding.Identity;
@@ -21,6 +23,7 @@ public final class Self {
     private final Member member;
     private final boolean foreignKeys;
     private final int expect;
+    private volatile Sections wishes = Sections.NONE; // complete before the node's port opens
     private volatile NodeFile file;
     private volatile Greeting greeting; // of that file
 
@@ -59,6 +62,16 @@ public final class Self {
     /// @return empty while it belongs to none
     public Optional<UUID> cluster() {
         return file.clusterId();
+    }
+
+    /// What this node's flags ask of the replicated record, by the name of the section.
+    public Sections wishes() {
+        return wishes;
+    }
+
+    /// Adds a wish. Only the thread that opens the store may call, before the node's port opens.
+    public synchronized void wish(String section, Bytes content) {
+        wishes = wishes.with(section, content);
     }
 
     /// What goes with each call to another node.

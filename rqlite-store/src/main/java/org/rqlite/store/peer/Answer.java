@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.rqlite.api.RunningRequests;
 import org.rqlite.api.Verification;
 import org.rqlite.engine.log.ReplicatedRecord.Member;
+import org.rqlite.engine.log.Sections;
 import org.rqlite.engine.sqlite.ContentPiece;
 import org.rqlite.store.LogEnd;
 import org.rqlite.store.founding.FoundingMessage;
@@ -61,6 +62,11 @@ public sealed interface Answer {
     /// @param freeBytes that the node may still write
     /// @param reserveBytes that it keeps free for upkeep; 0 for none
     record RoomIs(long freeBytes, long reserveBytes) implements Answer {}
+
+    /// What the flags of a node ask of the replicated record.
+    ///
+    /// @param wishes by the name of the section that each concerns
+    record WishesAre(Sections wishes) implements Answer {}
 
     /// The node's log.
     ///

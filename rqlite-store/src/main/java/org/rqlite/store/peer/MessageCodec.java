@@ -12,6 +12,7 @@ import org.rqlite.engine.log.ByteWriter;
 import org.rqlite.engine.log.EntryFormatException;
 import org.rqlite.engine.log.RecordCodec;
 import org.rqlite.engine.log.ReplicatedRecord.Member;
+import org.rqlite.engine.log.Sections;
 import org.rqlite.store.LogEnd;
 
 /// The bytes of questions and answers: one byte with the kind, then what the kind says. Which version they are of
@@ -42,6 +43,7 @@ final class MessageCodec {
     private static final int LAST_RESULT = 18;
     private static final int LOG = 19;
     private static final int CANCEL_OWN = 20;
+    private static final int WISHES = 21;
 
     // answers
     private static final int META_IS = 1;
@@ -58,6 +60,7 @@ final class MessageCodec {
     private static final int RUNNING_ARE = 12;
     private static final int CANCELLED = 13;
     private static final int LOG_IS = 14;
+    private static final int WISHES_ARE = 15;
 
     private MessageCodec() {}
 
@@ -70,6 +73,7 @@ final class MessageCodec {
             case Question.Term(var cluster) -> message(TERM, out -> out.putUuid(cluster));
             case Question.ReadIndex(var cluster) -> message(READ_INDEX, out -> out.putUuid(cluster));
             case Question.Log _ -> message(LOG, _ -> {});
+            case Question.Wishes _ -> message(WISHES, _ -> {});
             case Question.Room _ -> message(ROOM, _ -> {});
             case Question.Verify(var anew) -> message(VERIFY, out -> out.putFlag(anew));
             case Question.Piece(var index) -> message(PIECE, out -> out.putSigned(index));
@@ -119,6 +123,7 @@ final class MessageCodec {
             case CANCEL_OWN -> new Question.CancelOwn(ForwardCodec.getKey(in));
             case CANCEL -> new Question.Cancel(in.getText());
             case LOG -> new Question.Log();
+            case WISHES -> new Question.Wishes();
             case ROOM -> new Question.Room();
             case VERIFY -> new Question.Verify(in.getFlag());
             case PIECE -> new Question.Piece(in.getSigned());
@@ -160,6 +165,7 @@ final class MessageCodec {
                     out.putSigned(free);
                     out.putSigned(reserve);
                 });
+            case Answer.WishesAre(var wishes) -> message(WISHES_ARE, wishes::put);
             case Answer.PieceIs(var piece) -> message(PIECE_IS, out -> VerificationCodec.put(out, piece));
             case Answer.Verified(var report) -> message(VERIFIED, out -> VerificationCodec.put(out, report));
             case Answer.Running(var listing) -> message(RUNNING_ARE, out -> ListingCodec.put(out, listing));
@@ -189,6 +195,7 @@ final class MessageCodec {
             case TERM_IS -> new Answer.TermIs(in.getFlag(), in.getSigned());
             case READ_INDEX_IS -> new Answer.ReadIndexIs(in.getSigned());
             case LOG_IS -> new Answer.LogIs(getLogEnd(in), getLogEnd(in), in.getFlag());
+            case WISHES_ARE -> new Answer.WishesAre(Sections.get(in));
             case ROOM_IS -> new Answer.RoomIs(in.getSigned(), in.getSigned());
             case PIECE_IS -> new Answer.PieceIs(VerificationCodec.getPiece(in));
             case VERIFIED -> new Answer.Verified(VerificationCodec.getReport(in));

@@ -56,6 +56,9 @@ public sealed interface Question {
     /// Where does your log end? Asked for `peers.json`; answered by [Answer.LogIs]. Known from feature level 4.
     record Log() implements Question {}
 
+    /// What do your flags ask of the record? Answered by [Answer.WishesAre]. Known from feature level 4.
+    record Wishes() implements Question {}
+
     /// What concerns the comparison of databases.
     sealed interface OfVerification extends Question {}
 

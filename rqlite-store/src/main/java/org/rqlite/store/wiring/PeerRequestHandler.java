@@ -212,6 +212,7 @@ final class PeerRequestHandler implements PeerHandler {
                     Question.Notify _,
                     Question.Consent _,
                     Question.Hello _,
+                    Question.Wishes _,
                     Question.Found _,
                     Question.Remove _,
                     Question.StepDown _ -> throw new IllegalStateException("not answered: " + question);
