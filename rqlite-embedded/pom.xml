@@ -15,7 +15,7 @@
   <description>A node of a replicated SQLite database inside a Java application.</description>
 
   <properties>
-    <test.native>org.xerial.sqlitejdbc,org.rqlite.thirdparty.ratis</test.native>
+    <test.native>org.xerial.sqlitejdbc,org.rqlite.engine,org.rqlite.thirdparty.ratis</test.native>
     <!-- these tests wait for nodes -->
     <test.forks>2</test.forks>
   </properties>

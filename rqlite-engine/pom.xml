@@ -14,7 +14,7 @@
   <name>rqlite engine</name>
 
   <properties>
-    <test.native>org.xerial.sqlitejdbc</test.native>
+    <test.native>org.xerial.sqlitejdbc,org.rqlite.engine</test.native>
   </properties>
 
   <dependencies>

@@ -18,7 +18,7 @@
     <maven.compiler.release/>
     <maven.compiler.source>25</maven.compiler.source>
     <maven.compiler.target>25</maven.compiler.target>
-    <test.native>org.xerial.sqlitejdbc,org.rqlite.thirdparty.ratis</test.native>
+    <test.native>org.xerial.sqlitejdbc,org.rqlite.engine,org.rqlite.thirdparty.ratis</test.native>
     <test.jvm>--add-modules=java.net.http --add-reads=org.rqlite.server=java.net.http</test.jvm>
     <!-- these tests wait for nodes -->
     <test.forks>2</test.forks>

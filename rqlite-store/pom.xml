@@ -14,8 +14,8 @@
   <name>rqlite store</name>
 
   <properties>
-    <test.native>org.xerial.sqlitejdbc,org.rqlite.thirdparty.ratis</test.native>
-    <test.jvm>--add-modules=jdk.compiler --add-reads=org.rqlite.store=java.sql,java.logging,java.compiler,org.xerial.sqlitejdbc</test.jvm>
+    <test.native>org.xerial.sqlitejdbc,org.rqlite.engine,org.rqlite.thirdparty.ratis</test.native>
+    <test.jvm>--add-modules=jdk.compiler --add-reads=org.rqlite.store=java.sql,java.logging,java.compiler,org.xerial.sqlitejdbc,org.rqlite.engine</test.jvm>
     <!-- these tests wait for elections and for disks -->
     <test.forks>2</test.forks>
   </properties>
@@ -76,7 +76,7 @@
               <compilerArgs combine.children="append">
                 <!-- tests look into databases, take the log, and compile what a rule would be without a clause -->
                 <arg>--add-modules=java.compiler</arg>
-                <arg>--add-reads=org.rqlite.store=java.sql,java.logging,java.compiler,org.xerial.sqlitejdbc</arg>
+                <arg>--add-reads=org.rqlite.store=java.sql,java.logging,java.compiler,org.xerial.sqlitejdbc,org.rqlite.engine</arg>
               </compilerArgs>
             </configuration>
           </execution>

@@ -6,7 +6,7 @@ set -euf
 
 fail() {
   echo "docker-entrypoint: $1" >&2
-  exit 2
+  exit "${2:-2}"
 }
 
 case ${1:-run} in
@@ -33,7 +33,23 @@ full=$(hostname -f 2>/dev/null) || full=$name
 http=${HTTP_ADDR:-0.0.0.0:4001}
 raft=${RAFT_ADDR:-0.0.0.0:4002}
 data=${DATA_DIR:-/rqlite/file/data}
-extensions=${SQLITE_EXTENSIONS:-}${SQLITE_EXTENSIONS:+${CUSTOM_SQLITE_EXTENSIONS_PATH:+,}}${CUSTOM_SQLITE_EXTENSIONS_PATH:-}
+
+# The image has no extensions of its own: a name stands for what is mounted under that name.
+mounted=${SQLITE_EXTENSIONS_DIR:-/opt/extensions}
+extensions=
+for key in $(echo "${SQLITE_EXTENSIONS:-}" | tr , ' '); do
+  found=
+  for path in "$mounted/$key" "$mounted/$key.tar.gz" "$mounted/$key.zip"; do [ ! -e "$path" ] || found=$path; done
+  [ -n "$found" ] ||
+    fail "SQLite extension $key does not exist: this image has none, so mount it at $mounted/$key.zip, $key.tar.gz or the directory $key" 1
+  extensions=$extensions$found,
+done
+extensions=$extensions${CUSTOM_SQLITE_EXTENSIONS_PATH:-}
+extensions=${extensions%,}
+case ${extensions:+ $*} in
+  *' -extensions-path'* | *' --extensions-path'*)
+    fail "Setting both -extensions-path and SQLITE_EXTENSIONS or CUSTOM_SQLITE_EXTENSIONS_PATH is not allowed" 1 ;;
+esac
 
 # Another container on the same volume has another name, but is the same node: its id stands in the volume.
 id=${NODE_ID:-}

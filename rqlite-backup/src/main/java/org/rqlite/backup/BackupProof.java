@@ -6,6 +6,7 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
@@ -20,7 +21,9 @@ import org.rqlite.store.inspect.Inspection;
 /// @param timeout of the fetching
 /// @param scratch a folder with room for the database
 /// @param output takes a line for each check that was passed, and for each table
-public record BackupProof(BackupSource source, Duration timeout, Path scratch, PrintStream output) {
+/// @param extensions paths of the SQLite extensions that the database needs
+public record BackupProof(
+        BackupSource source, Duration timeout, Path scratch, PrintStream output, List<Path> extensions) {
     /// Checks a backup and prints its tables.
     ///
     /// @throws BackupException if it is missing, damaged or empty
@@ -42,7 +45,7 @@ public record BackupProof(BackupSource source, Duration timeout, Path scratch, P
                 output.println("size         " + done.storedBytes() + " bytes, the database has " + Files.size(file));
                 output.println("sha256       "
                         + done.sha256().map(sum -> "ok, " + sum).orElse("not checked, none is stored for this backup"));
-                var inspection = Inspection.of(file);
+                var inspection = Inspection.of(file, extensions);
                 output.println("quick_check  ok");
                 user.accept(file, inspection);
             } finally {

@@ -50,14 +50,14 @@ public final class TableRestore {
         prepare("SELECT 1"); // a wrong address or password shows before the download
         Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(this::interrupt));
         try {
-            proof.use(place, (file, _) -> transfer(file));
+            proof.use(place, (file, _) -> transfer(file, proof.extensions()));
         } finally {
             cleanUp();
         }
     }
 
-    private void transfer(Path file) {
-        var rows = transfer.run(file, this::stage, this::finish);
+    private void transfer(Path file, List<Path> extensions) {
+        var rows = transfer.run(file, extensions, this::stage, this::finish);
         staged.set(false);
         rows.forEach((name, count) -> output.println("restored     " + name.replaceAll("\\p{Cc}", "?")
                 + (count.isPresent() ? ", " + count.getAsLong() + (count.getAsLong() == 1 ? " row" : " rows") : "")));

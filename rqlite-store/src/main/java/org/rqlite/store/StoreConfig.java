@@ -286,7 +286,9 @@ public record StoreConfig(
     /// @param mmap whether readers map the database file into memory
     /// @param writeBudget the default limit on the work of a write; it is converted into steps of SQLite (S6)
     /// @param diskReserve bytes of the disk that the database may not grow into; 0 for none
-    public record Sqlite(int readers, int lengthMax, boolean mmap, Duration writeBudget, long diskReserve) {
+    /// @param extensions of SQLite
+    public record Sqlite(
+            int readers, int lengthMax, boolean mmap, Duration writeBudget, long diskReserve, Extensions extensions) {
         /// The usual reserve, 64 MB.
         public static final long DISK_RESERVE = 64L << 20;
 
@@ -306,6 +308,42 @@ public record StoreConfig(
             positive("db-write-budget", writeBudget);
             if (diskReserve < 0)
                 throw new IllegalArgumentException("disk-reserve must not be negative: " + diskReserve);
+        }
+
+        /// Limits for a node without extensions.
+        ///
+        /// @param readers as above
+        /// @param lengthMax likewise
+        /// @param mmap likewise
+        /// @param writeBudget likewise
+        /// @param diskReserve likewise
+        public Sqlite(int readers, int lengthMax, boolean mmap, Duration writeBudget, long diskReserve) {
+            this(readers, lengthMax, mmap, writeBudget, diskReserve, Extensions.NONE);
+        }
+
+        /// The same limits with other extensions.
+        ///
+        /// @param others in place of [#extensions()]
+        /// @return a changed copy
+        public Sqlite with(Extensions others) {
+            return new Sqlite(readers, lengthMax, mmap, writeBudget, diskReserve, others);
+        }
+    }
+
+    /// The SQLite extensions of a node; they are in force once all members agree (E1).
+    ///
+    /// @param paths of libraries, or of directories and archives that hold them
+    /// @param retired names of those that the cluster shall not use any more
+    /// @param allowed functions and modules that writes may use although they are not known to be deterministic
+    public record Extensions(List<Path> paths, List<String> retired, List<String> allowed) {
+        /// No extension.
+        public static final Extensions NONE = new Extensions(List.of(), List.of(), List.of());
+
+        /// Copies the lists.
+        public Extensions {
+            paths = List.copyOf(paths);
+            retired = List.copyOf(retired);
+            allowed = List.copyOf(allowed);
         }
     }
 

@@ -150,11 +150,12 @@ class EndlessEntryTest {
         var positions = Stream.of(skips)
                 .map(text -> LogPosition.parse(text).orElseThrow())
                 .toList();
-        return new StoppedNode(data, new StoppedNode.Options(positions, verbose, progress::add, at -> "skip " + at));
+        return new StoppedNode(
+                data, new StoppedNode.Options(positions, verbose, progress::add, at -> "skip " + at), List.of());
     }
 
     private void recover(StoppedNode node) {
-        new Refounding(data, Optional.empty(), false).run(node, NO_HALT);
+        new Refounding(data, Optional.empty(), false, StoreConfig.Extensions.NONE).run(node, NO_HALT);
     }
 
     private List<ListedEntry> listing() throws IOException {

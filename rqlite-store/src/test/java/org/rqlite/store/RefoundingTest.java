@@ -128,7 +128,7 @@ class RefoundingTest {
     }
 
     private static Refounding.Done refound(Path data, Refounding.Origin origin) {
-        return new Refounding(data, Optional.of("n1"), false).run(origin, NO_HALT);
+        return new Refounding(data, Optional.of("n1"), false, StoreConfig.Extensions.NONE).run(origin, NO_HALT);
     }
 
     private static List<String> names(Path folder) throws IOException {

@@ -55,7 +55,7 @@ public final class Prerequisites {
 
     private static String source(String program) {
         return switch (program) {
-            case "consul", "minio", "otelcol", "promtool" ->
+            case "consul", "minio", "otelcol", "promtool", "vec0.so" ->
                 "it into a directory of PATH or of RQLITE_TEST_SERVERS, as .ci/run does";
             case "dnsmasq" -> "the package dnsmasq-base";
             case "docker", "dockerd" -> "the package docker.io";

@@ -15,6 +15,7 @@ import java.time.Duration;
 /// @param longReadAge how long a read runs before it counts as long and no longer holds up others
 /// @param damage is asked when SQLite reports corruption
 /// @param memory the part of the Java heap from which the limits on values and results are derived
+/// @param extensions of SQLite, which belong to this database alone
 public record EngineConfig(
         Path databaseFile,
         int readers,
@@ -24,7 +25,8 @@ public record EngineConfig(
         Duration readTimeMax,
         Duration longReadAge,
         DamageCheck damage,
-        Memory memory) {
+        Memory memory,
+        Extensions extensions) {
     /// The part of the Java heap that a node may plan with.
     ///
     /// @param bytes its size
@@ -76,7 +78,8 @@ public record EngineConfig(
                 readTimeMax,
                 Duration.ofMillis(100),
                 DamageCheck.NONE,
-                Memory.wholeHeap());
+                Memory.wholeHeap(),
+                Extensions.NONE);
     }
 
     /// The same settings with another check for damage.
@@ -85,7 +88,16 @@ public record EngineConfig(
     /// @return the settings
     public EngineConfig with(DamageCheck check) {
         return new EngineConfig(
-                databaseFile, readers, readQueueSizeMax, valueSizeMax, mmap, readTimeMax, longReadAge, check, memory);
+                databaseFile,
+                readers,
+                readQueueSizeMax,
+                valueSizeMax,
+                mmap,
+                readTimeMax,
+                longReadAge,
+                check,
+                memory,
+                extensions);
     }
 
     /// The same settings with another part of the heap.
@@ -94,7 +106,31 @@ public record EngineConfig(
     /// @return the settings
     public EngineConfig with(Memory other) {
         return new EngineConfig(
-                databaseFile, readers, readQueueSizeMax, valueSizeMax, mmap, readTimeMax, longReadAge, damage, other);
+                databaseFile,
+                readers,
+                readQueueSizeMax,
+                valueSizeMax,
+                mmap,
+                readTimeMax,
+                longReadAge,
+                damage,
+                other,
+                extensions);
+    }
+
+    /// The same settings with other extensions.
+    public EngineConfig with(Extensions others) {
+        return new EngineConfig(
+                databaseFile,
+                readers,
+                readQueueSizeMax,
+                valueSizeMax,
+                mmap,
+                readTimeMax,
+                longReadAge,
+                damage,
+                memory,
+                others);
     }
 
     /// The usual settings: two readers a processor, 1,024 reads waiting, values up to 128 MB, ten

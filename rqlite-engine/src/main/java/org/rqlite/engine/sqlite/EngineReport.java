@@ -69,7 +69,7 @@ final class EngineReport implements AutoCloseable {
         var facts = new TreeMap<String, Diagnostic>();
         facts.put("version", Diagnostic.of(version));
         facts.put("compile_options", items(compileOptions));
-        facts.put("extensions", items(List.of()));
+        facts.put("extensions", items(connection.extensions().names()));
         facts.put("path", Diagnostic.of(file.toString()));
         facts.put("rw_dsn", Diagnostic.of("file:" + file));
         facts.put("ro_dsn", Diagnostic.of("file:" + file + "?mode=ro"));

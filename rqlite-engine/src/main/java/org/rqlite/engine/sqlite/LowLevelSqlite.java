@@ -24,11 +24,14 @@ import org.sqlite.core.DB;
 final class LowLevelSqlite implements SqliteConnection {
     private static final int INNOCUOUS = 0x200000; // SQLITE_INNOCUOUS: usable in indexes and triggers
     private static final int UTF_8 = 1; // or functions that an extension brought would win over ours
+    private static final int DIRECT_ONLY = 0x80000;
     private static final int ROW = 100;
     private static final int DONE = 101;
 
     private final SQLiteConnection connection;
     private final DB db;
+    private ActiveExtensions extensions = ActiveExtensions.NONE;
+    private Runnable closed = () -> {};
 
     private LowLevelSqlite(SQLiteConnection connection) {
         this.connection = connection;
@@ -38,23 +41,37 @@ final class LowLevelSqlite implements SqliteConnection {
     }
 
     /// Opens a file, making it if it is missing.
-    static SqliteConnection readWrite(Path file) {
+    static LowLevelSqlite readWrite(Path file) {
         return open(new SQLiteConfig(), file.toAbsolutePath().toString());
     }
 
     /// Opens a file that exists, unable to change it.
-    static SqliteConnection readOnly(Path file) {
+    static LowLevelSqlite readOnly(Path file) {
         var config = new SQLiteConfig();
         config.setReadOnly(true);
         return open(config, file.toAbsolutePath().toString());
     }
 
     /// A fresh database in memory.
-    static SqliteConnection inMemory() {
+    static LowLevelSqlite inMemory() {
         return open(new SQLiteConfig(), ":memory:");
     }
 
-    private static SqliteConnection open(SQLiteConfig config, String name) {
+    /// Loads an extension into a connection that is closed at once.
+    ///
+    /// @return false if that failed
+    static boolean loadBySql(Path file) {
+        var config = new SQLiteConfig();
+        config.enableLoadExtension(true);
+        try (var scratch = open(config, ":memory:");
+                var load = scratch.prepare("SELECT load_extension(?1)")) {
+            return load.execute(new Object[] {file.toString()});
+        } catch (SqliteException _) {
+            return false;
+        }
+    }
+
+    private static LowLevelSqlite open(SQLiteConfig config, String name) {
         // the driver takes what follows a question mark for settings
         if (name.indexOf('?') >= 0) throw new IllegalArgumentException("path must not contain '?': " + name);
         return call(() -> {
@@ -66,7 +83,24 @@ final class LowLevelSqlite implements SqliteConnection {
 
     @Override
     public SqliteStatement prepare(String sql) {
-        return call(() -> new Statement(connection, sql));
+        try {
+            return call(() -> new Statement(connection, sql));
+        } catch (SqliteException e) {
+            throw extensions.explain(e);
+        }
+    }
+
+    @Override
+    public ActiveExtensions extensions() {
+        return extensions;
+    }
+
+    void extensions(ActiveExtensions loaded) {
+        extensions = loaded;
+    }
+
+    void onClose(Runnable told) {
+        closed = told;
     }
 
     @Override
@@ -135,6 +169,20 @@ final class LowLevelSqlite implements SqliteConnection {
     @Override
     public void define(String name, int arguments, boolean pure, SqlFunction function) {
         var flags = UTF_8 | INNOCUOUS | (pure ? Function.FLAG_DETERMINISTIC : 0);
+        create(name, arguments, flags, function);
+        if (arguments >= 0) return;
+        // an extension's function for a fixed number of arguments would win
+        for (var taken : extensions.functions())
+            if (taken.name().equals(name)) create(name, taken.arguments(), flags, function);
+    }
+
+    @Override
+    public void replace(Extension.Signature taken, SqlFunction function) {
+        var flags = (taken.direct() ? DIRECT_ONLY : 0) | (taken.deterministic() ? Function.FLAG_DETERMINISTIC : 0);
+        create(taken.name(), taken.arguments(), UTF_8 | INNOCUOUS | flags, function);
+    }
+
+    private void create(String name, int arguments, int flags, SqlFunction function) {
         invoke(() -> Function.create(connection, name, new FunctionCall(function), arguments, flags));
     }
 
@@ -146,6 +194,7 @@ final class LowLevelSqlite implements SqliteConnection {
     @Override
     public void close() {
         invoke(connection::close);
+        closed.run();
     }
 
     private static <T extends @Nullable Object> T call(Call<T> call) {

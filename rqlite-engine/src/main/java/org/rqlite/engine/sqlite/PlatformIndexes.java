@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeSet;
 import org.rqlite.engine.sql.SqlScript;
 import org.rqlite.engine.sql.SqlStatement.Feature;
 
@@ -20,13 +21,16 @@ public final class PlatformIndexes {
     ///
     /// @param file nobody has it open; marked for a rollback journal
     /// @throws IOException if it cannot be written, such as for want of room
-    public static void adapt(Path file) throws IOException {
-        try (var connection = LowLevelSqlite.readWrite(file)) {
+    public static void adapt(Path file, Extensions extensions) throws IOException {
+        try (var connection = extensions.active().forReading(() -> LowLevelSqlite.readWrite(file))) {
             connection.run("PRAGMA journal_mode = MEMORY");
             connection.run("PRAGMA synchronous = OFF"); // a crash leaves nothing of it
             connection.limit(SqliteConnection.Limit.ATTACHED, 0);
             MathFunctions.install(connection);
-            for (var name : in(connection)) connection.run("REINDEX main.\"" + name.replace("\"", "\"\"") + "\"");
+            var names = new TreeSet<>(in(connection));
+            names.addAll(
+                    ExtensionChange.indexes(connection, connection.extensions().all())); // E3
+            for (var name : names) connection.run("REINDEX main.\"" + name.replace("\"", "\"\"") + "\"");
             if (hasSamples(connection)) connection.run("DELETE FROM sqlite_stat4");
         } catch (SqliteException e) {
             throw new IOException("the file cannot be made ready: " + e.getMessage(), e);

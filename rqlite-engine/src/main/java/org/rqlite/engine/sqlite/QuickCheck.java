@@ -18,9 +18,9 @@ public final class QuickCheck {
     /// @param file nobody has it open; marked for a rollback journal, or SQLite would make files beside it
     /// @param timeMax after which it is not looked at any further
     /// @return what SQLite says against it
-    public static Optional<String> fault(Path file, Duration timeMax) {
+    public static Optional<String> fault(Path file, Duration timeMax, Extensions extensions) {
         var end = System.nanoTime() + timeMax.toNanos();
-        try (var connection = LowLevelSqlite.readOnly(file)) {
+        try (var connection = extensions.active().forReading(() -> LowLevelSqlite.readOnly(file))) {
             connection.run("PRAGMA query_only = ON");
             connection.run("PRAGMA temp_store = FILE");
             connection.run("PRAGMA cache_size = -16384");
@@ -35,7 +35,9 @@ public final class QuickCheck {
             if (e.primaryCode() == ResultCodes.INTERRUPT) {
                 return Optional.of("it takes longer than " + timeMax.toSeconds() + " seconds to check");
             }
-            return Optional.of(String.valueOf(e.getMessage()));
+            var said = String.valueOf(e.getMessage());
+            var lacks = said.matches("(?s).*(no such collation|unknown function|wrong number of arguments).*");
+            return Optional.of(said + (lacks ? "; if an extension defines it, name that in -extensions-path" : ""));
         }
     }
 

@@ -92,7 +92,16 @@ final class Reader implements AutoCloseable {
 
     /// Opens the file that a writer holds open, unable to change anything.
     static SqliteConnection connect(EngineConfig config, boolean foreignKeys) {
-        var connection = LowLevelSqlite.readOnly(config.databaseFile());
+        var connection = config.extensions().active().forReading(() -> LowLevelSqlite.readOnly(config.databaseFile()));
+        try {
+            return configure(connection, config, foreignKeys);
+        } catch (SqliteException e) {
+            connection.close();
+            throw e;
+        }
+    }
+
+    private static SqliteConnection configure(SqliteConnection connection, EngineConfig config, boolean foreignKeys) {
         connection.run("PRAGMA query_only = ON");
         connection.busyTimeoutMillis(5000);
         connection.run("PRAGMA synchronous = OFF");

@@ -5,7 +5,9 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
+import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /// The functions of the writer's connection whose result would differ from node to node, bound to the
@@ -16,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 /// Apply thread only.
 final class RequestFunctions implements AutoCloseable {
     private static final int RANDOM_BLOB_SIZE_MAX = 128 << 20;
+    private static final Map<String, Integer> UUID_VERSIONS =
+            Map.of("uuid", 4, "uuid4", 4, "gen_random_uuid", 4, "uuid7", 7);
     private static final DateTimeFormatter DATE = DateTimeFormatter.ofPattern("uuuu-MM-dd", Locale.ROOT);
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
     private static final DateTimeFormatter TIMESTAMP = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT);
@@ -41,6 +45,11 @@ final class RequestFunctions implements AutoCloseable {
             throw new SqliteException(1, "total_changes() is not supported: it counts from the start of the node");
         });
         MathFunctions.install(writer);
+        for (var taken : writer.extensions().functions()) {
+            var version = UUID_VERSIONS.get(taken.name());
+            if (version != null && taken.arguments() == 0)
+                writer.replace(taken, call -> call.answer(functions.uuid(version)));
+        }
         return functions;
     }
 
@@ -72,6 +81,14 @@ final class RequestFunctions implements AutoCloseable {
         var bytes = new byte[(int) Math.max(1, size)];
         random().nextBytes(bytes);
         call.answer(bytes);
+    }
+
+    /// By RFC 9562, from the seed and the time of the request (E2).
+    private String uuid(int version) {
+        var high = random().nextLong();
+        if (version == 7) high = (timeMillis << 16) | (high & 0xffff);
+        return new UUID((high & ~0xf000L) | ((long) version << 12), (random().nextLong() >>> 2) | Long.MIN_VALUE)
+                .toString();
     }
 
     private String now(DateTimeFormatter format) {

@@ -19,9 +19,9 @@ public final class RowCounts {
     /// @param file has passed that check
     /// @return rows by table, without SQLite's own tables
     /// @throws IOException if a table cannot be read
-    public static SortedMap<String, Long> of(Path file) throws IOException {
+    public static SortedMap<String, Long> of(Path file, Extensions extensions) throws IOException {
         var counts = new TreeMap<String, Long>();
-        try (var connection = LowLevelSqlite.readOnly(file);
+        try (var connection = extensions.active().forReading(() -> LowLevelSqlite.readOnly(file));
                 var tables = connection.prepare(TABLES)) {
             for (var row = tables.execute(SqliteStatement.NO_VALUES); row; row = tables.step()) {
                 var name = Texts.fromUtf8(tables.columnBytes(0));

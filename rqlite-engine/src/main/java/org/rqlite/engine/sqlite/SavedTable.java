@@ -45,7 +45,7 @@ record SavedTable(
                         + ": rqlited backup verify prints its tables, and rqlited backup list shows older backups"));
         var name = kind.getFirst();
         if (kind.get(1).equals("view")) throw new RefusedException(name + " is a view: name the tables that it reads");
-        if (kind.get(1).equals("shadow"))
+        if (kind.get(1).equals("shadow") || ExtensionTables.parts(file).containsKey(name))
             throw new RefusedException(name + " is a part of a virtual table: name that table instead");
         // SQLite reads the first statement of an entry of its schema, and ignores what a file may have behind it
         var schema = rows(file, SCHEMA, name).stream()
@@ -78,13 +78,25 @@ record SavedTable(
         }
         if (derived) completion.add("INSERT INTO %s(%s) VALUES('rebuild')".formatted(table, table));
         var columns = new ArrayList<String>();
-        if (!derived && !shadows.isEmpty()) {
-            var all = rows(file, COLUMNS, name);
-            columns.addAll(columns(all, true));
+        var hasParts = !shadows.isEmpty() || ExtensionTables.parts(file).containsValue(name);
+        var all = columnsOfVirtual(file, name);
+        if (!derived && hasParts) {
+            columns.addAll(columns(all, !ExtensionTables.holdsVectors(definition)));
             if (LANGUAGE.matcher(definition).find())
                 columns.add(SqlDump.quoted(all.getLast().getFirst()));
         }
         return new SavedTable(name, definition, columns, Optional.empty(), completion, derived);
+    }
+
+    // without its module a table would seem to have no rows
+    private static List<List<String>> columnsOfVirtual(SqliteConnection file, String name) {
+        try {
+            return rows(file, COLUMNS, name);
+        } catch (SqliteException e) {
+            if (!String.valueOf(e.getMessage()).startsWith("no such module")) throw e;
+            throw new RefusedException(
+                    name + " cannot be read, " + e.getMessage() + ": name its extension in -extensions-path");
+        }
     }
 
     private static List<String> columns(List<List<String>> all, boolean hasRowid) {
@@ -106,7 +118,8 @@ record SavedTable(
                 .findFirst();
     }
 
-    private static List<List<String>> rows(SqliteConnection file, String sql, Object... values) {
+    /// The result of a query, as texts.
+    static List<List<String>> rows(SqliteConnection file, String sql, Object... values) {
         var rows = new ArrayList<List<String>>();
         try (var statement = file.prepare(sql)) {
             for (var more = statement.execute(values); more; more = statement.step()) {

@@ -44,6 +44,7 @@ final class SqlDump {
     void write(Set<String> only) {
         out.text("PRAGMA foreign_keys=OFF;\nBEGIN TRANSACTION;\n");
         var shadows = new HashSet<>(texts(SHADOWS));
+        shadows.addAll(ExtensionTables.parts(connection).keySet());
         for (var table : tables()) {
             var wanted = only.isEmpty() || only.contains(table.name);
             if (wanted && !shadows.contains(table.name)) write(table);
@@ -63,13 +64,16 @@ final class SqlDump {
                 line(table.sql);
             }
         }
-        rows(table.name);
+        rows(table.name, table.sql);
     }
 
-    private void rows(String table) {
+    private void rows(String table, String definition) {
         var columns = texts(COLUMNS, table);
         if (columns.isEmpty()) return;
         var select = columns.stream().map(SqlDump::quoted).collect(Collectors.joining(", ", "SELECT ", " FROM main."));
+        var casts = columns.stream()
+                .map(column -> ExtensionTables.cast(definition, column))
+                .toList();
         var insert = "INSERT INTO " + quoted(table) + " VALUES(";
         try (var reals = connection.prepare("SELECT quote(?1)");
                 var cursor = connection.prepare(select + quoted(table))) {
@@ -79,7 +83,10 @@ final class SqlDump {
                 out.text(insert);
                 for (var column = 0; column < columns.size(); column++) {
                     if (column > 0) out.put(',');
+                    var cast = casts.get(column);
+                    if (!cast.isEmpty()) out.text(cast + "(");
                     values.write(column);
+                    if (!cast.isEmpty()) out.put(')');
                 }
                 out.text(");\n");
             }

@@ -63,6 +63,13 @@ interface SqliteConnection extends AutoCloseable {
     /// @param pure whether equal arguments give equal results, as far as SQLite needs to know
     void define(String name, int arguments, boolean pure, SqlFunction function);
 
+    /// Puts a function in place of an extension's. It keeps the flags, so that all connections accept the same
+    /// schemas.
+    void replace(Extension.Signature taken, SqlFunction function);
+
+    /// The extensions that it has.
+    ActiveExtensions extensions();
+
     /// Version of the library, such as `3.54.1`.
     String version();
 

@@ -380,9 +380,7 @@ public final class SqliteEngine implements AutoCloseable {
         content = null;
     }
 
-    /// Size of the WAL.
-    ///
-    /// @return bytes; 0 if there is none
+    /// Size of the WAL in bytes; 0 if there is none.
     public long walBytes() {
         var wal = databaseFile().resolveSibling(databaseFile().getFileName() + "-wal");
         try {
@@ -394,16 +392,17 @@ public final class SqliteEngine implements AutoCloseable {
         }
     }
 
+    /// The settings with which it was opened.
+    public EngineConfig config() {
+        return config;
+    }
+
     /// The main file.
-    ///
-    /// @return its path
     public Path databaseFile() {
         return config.databaseFile();
     }
 
-    /// Version of the SQLite library.
-    ///
-    /// @return such as `3.54.1`
+    /// Version of the SQLite library, such as `3.54.1`.
     public String sqliteVersion() {
         return connections.report().version();
     }

@@ -53,8 +53,8 @@ public final class TableScripts {
     /// @return the text that makes the tables
     /// @throws RefusedException if one of them cannot be restored; nothing was staged
     /// @throws InvalidDatabaseException if the file cannot be read
-    public Last write(Path file, List<String> names, boolean replace) {
-        try (var connection = LowLevelSqlite.readOnly(file)) {
+    public Last write(Path file, List<String> names, boolean replace, Extensions extensions) {
+        try (var connection = extensions.active().forReading(() -> LowLevelSqlite.readOnly(file))) {
             var tables = names.stream()
                     .map(name -> SavedTable.read(connection, name))
                     .distinct()
@@ -137,7 +137,7 @@ public final class TableScripts {
         statement(table.definition());
         if (table.columns().isEmpty()) return;
         statement("INSERT INTO %s(%s) SELECT %s FROM %s ORDER BY rowid"
-                .formatted(name, String.join(", ", table.columns()), stagedColumns(table), staged));
+                .formatted(name, String.join(", ", table.columns()), castColumns(table), staged));
         table.sequence().ifPresent(saved -> {
             statement("DELETE FROM sqlite_sequence WHERE name = " + literal);
             statement(
@@ -149,6 +149,13 @@ public final class TableScripts {
 
     private static String stagedColumns(SavedTable table) {
         return IntStream.range(0, table.columns().size()).mapToObj(i -> "c" + i).collect(Collectors.joining(","));
+    }
+
+    private static String castColumns(SavedTable table) {
+        return IntStream.range(0, table.columns().size())
+                .mapToObj(i -> ExtensionTables.cast(
+                                table.definition(), table.columns().get(i).replace("\"", "")) + "(c" + i + ")")
+                .collect(Collectors.joining(","));
     }
 
     private void statement(String sql) {

@@ -42,6 +42,24 @@ final class TimeFunctions implements AutoCloseable {
         return functions;
     }
 
+    static boolean covers(String name) {
+        return FUNCTIONS.containsKey(name) || name.equals("timediff");
+    }
+
+    /// Gives a connection SQLite's own functions back, with the clock, after an extension has replaced them.
+    static TimeFunctions restore(SqliteConnection connection) {
+        var functions = new TimeFunctions();
+        for (var name : FUNCTIONS.keySet()) connection.define(name, -1, true, call -> functions.pass(name, call));
+        connection.define("timediff", 2, true, call -> functions.pass("timediff", call));
+        return functions;
+    }
+
+    private void pass(String name, SqlFunction.Call call) {
+        List<@Nullable Object> arguments = new ArrayList<>();
+        for (var i = 0; i < call.size(); i++) arguments.add(call.argument(i));
+        delegate(name, arguments, call);
+    }
+
     /// Starts a request.
     void begin(long requestTimeMillis) {
         timeMillis = requestTimeMillis;

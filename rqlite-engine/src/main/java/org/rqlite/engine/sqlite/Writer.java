@@ -86,7 +86,7 @@ final class Writer implements AutoCloseable {
 
     /// Opens the database; settings in the order that each needs.
     static Writer open(EngineConfig config, ConnectionState state) {
-        var connection = LowLevelSqlite.readWrite(config.databaseFile());
+        var connection = config.extensions().active().forWriting(() -> LowLevelSqlite.readWrite(config.databaseFile()));
         try {
             return on(connection, config, state);
         } catch (RuntimeException e) {
@@ -106,6 +106,7 @@ final class Writer implements AutoCloseable {
         ClientLimits.set(connection, config);
         var writer = new Writer(connection, state, config.damage());
         writer.keepsLike = !state.caseSensitiveLike() && writer.schema.indexesLike();
+        writer.keepsLike |= connection.extensions().replaceLike(); // the pragma would put SQLite's own back
         for (var pragma : state.pragmas())
             if (!writer.keepsLike || !pragma.contains(LIKE_SETTING)) connection.run(pragma);
         connection.run("BEGIN IMMEDIATE"); // makes -wal and -shm, which readers cannot
@@ -230,6 +231,8 @@ final class Writer implements AutoCloseable {
         if (level < REFUSES_LOCAL_TABLES) return Optional.empty();
         var setsLike = statement.pragma().filter(pragma -> pragma.name().equals(LIKE_SETTING));
         if (setsLike.isPresent() && schema.indexesLike()) return Optional.of(CHANGES_LIKE);
+        if (setsLike.isPresent() && connection.extensions().replaceLike())
+            return Optional.of(ActiveExtensions.REPLACES_LIKE);
         return localTables.refusal(statement);
     }
 
@@ -353,7 +356,8 @@ final class Writer implements AutoCloseable {
         state = new ConnectionState(
                 number("PRAGMA foreign_keys") == 1,
                 number("PRAGMA recursive_triggers") == 1,
-                number("SELECT 'a' LIKE 'A'") == 0, // this setting has no query
+                // this setting has no query
+                !connection.extensions().replaceLike() && number("SELECT 'a' LIKE 'A'") == 0,
                 state.lastInsertId(),
                 state.fence());
     }

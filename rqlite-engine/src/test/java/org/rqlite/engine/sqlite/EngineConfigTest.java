@@ -27,7 +27,8 @@ class EngineConfigTest {
                         Duration.ofMinutes(10),
                         Duration.ofMillis(100),
                         DamageCheck.NONE,
-                        EngineConfig.Memory.wholeHeap()));
+                        EngineConfig.Memory.wholeHeap(),
+                        Extensions.NONE));
     }
 
     @ParameterizedTest
@@ -59,7 +60,8 @@ class EngineConfigTest {
                         Duration.ofSeconds(1),
                         Duration.ZERO,
                         DamageCheck.NONE,
-                        EngineConfig.Memory.wholeHeap()))
+                        EngineConfig.Memory.wholeHeap(),
+                        Extensions.NONE))
                 .withMessage("age of a long read must be positive: PT0S");
     }
 

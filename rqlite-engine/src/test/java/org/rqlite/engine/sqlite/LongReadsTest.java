@@ -59,7 +59,8 @@ class LongReadsTest {
                 Duration.ofMinutes(1),
                 Duration.ofMillis(40),
                 DamageCheck.NONE,
-                EngineConfig.Memory.wholeHeap());
+                EngineConfig.Memory.wholeHeap(),
+                Extensions.NONE);
         pool = ReaderPool.start(config, new ScriptCache(), () -> false);
     }
 

@@ -23,7 +23,7 @@ class PlatformIndexesTest {
             statement.execute("ANALYZE");
         }
 
-        PlatformIndexes.adapt(file);
+        PlatformIndexes.adapt(file, Extensions.NONE);
 
         try (var engine = TestEngine.open(folder)) {
             assertThat(engine.engine.platformIndexes()).isEqualTo(List.of("an \"i"));

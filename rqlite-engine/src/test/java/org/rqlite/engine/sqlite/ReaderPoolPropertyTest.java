@@ -235,7 +235,8 @@ class ReaderPoolPropertyTest {
                 Duration.ofMillis(50),
                 neverLong,
                 DamageCheck.NONE,
-                EngineConfig.Memory.wholeHeap());
+                EngineConfig.Memory.wholeHeap(),
+                Extensions.NONE);
         return ReaderPool.start(config, new ScriptCache(), () -> false);
     }
 

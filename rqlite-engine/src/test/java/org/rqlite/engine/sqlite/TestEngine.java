@@ -53,8 +53,15 @@ final class TestEngine implements AutoCloseable {
                 Duration.ofMillis(50),
                 Duration.ofHours(1),
                 DamageCheck.NONE,
-                EngineConfig.Memory.wholeHeap());
+                EngineConfig.Memory.wholeHeap(),
+                Extensions.NONE);
         var opened = new TestEngine(SqliteEngine.open(config, PLAIN, 512));
+        opened.engine.raise(EntryCodec.VERSION);
+        return opened;
+    }
+
+    static TestEngine with(Extensions extensions, Path folder) {
+        var opened = new TestEngine(SqliteEngine.open(config(folder).with(extensions), PLAIN, 512));
         opened.engine.raise(EntryCodec.VERSION);
         return opened;
     }

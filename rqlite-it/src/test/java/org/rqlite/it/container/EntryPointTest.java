@@ -53,7 +53,6 @@ class EntryPointTest {
                 "DATA_DIR", temp + "/a folder",
                 "START_DELAY", "0",
                 "ENABLE_FK", "true",
-                "SQLITE_EXTENSIONS", "sqlean,icu",
                 "CUSTOM_SQLITE_EXTENSIONS_PATH", "/extensions");
 
         assertThat(flags(variables, "-on-disk", "-disco-config={\"name\":\"a b\"}"))
@@ -69,10 +68,29 @@ class EntryPointTest {
                         "-raft-adv-addr",
                         "db1:5003",
                         "-fk=true",
-                        "-extensions-path=sqlean,icu,/extensions",
+                        "-extensions-path=/extensions",
                         "-on-disk",
                         "-disco-config={\"name\":\"a b\"}",
                         temp + "/a folder");
+    }
+
+    @Test
+    void namesOfExtensionsStandForWhatIsMounted() throws Exception {
+        var variables = Map.of(
+                "SQLITE_EXTENSIONS_DIR",
+                temp.toString(),
+                "SQLITE_EXTENSIONS",
+                "sqlean,icu",
+                "CUSTOM_SQLITE_EXTENSIONS_PATH",
+                "/own");
+        var archive = Files.createFile(temp.resolve("sqlean.zip"));
+        assertThat(run(variables).said())
+                .contains("SQLite extension icu does not exist", "mount it at " + temp + "/icu.zip");
+
+        var directory = Files.createDirectory(temp.resolve("icu"));
+
+        assertThat(flags(variables)).contains("-extensions-path=" + archive + "," + directory + ",/own");
+        assertThat(run(variables, "-extensions-path=/other").status()).isEqualTo(1);
     }
 
     @Test

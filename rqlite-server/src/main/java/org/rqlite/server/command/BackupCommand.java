@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.rqlite.api.text.GoDuration;
 import org.rqlite.backup.BackupException;
 import org.rqlite.backup.BackupPlace;
@@ -52,6 +53,8 @@ record BackupCommand(List<String> arguments, PrintStream output, PrintStream err
                                    default is the backup that -auto-restore would use
             Options:
               -timeout DURATION    time limit for the download, and for each request to the node (default 1h)
+              -extensions-path PATHS
+                                   the SQLite extensions that the database needs, as for a node
               -to URL              the HTTP API of any node, such as http://localhost:4001
               -table NAME          a table to restore
               -replace             drop existing tables of these names; otherwise the restore is refused
@@ -82,7 +85,7 @@ record BackupCommand(List<String> arguments, PrintStream output, PrintStream err
                     .filter(Duration::isPositive)
                     .orElseThrow(() -> new Misuse("-timeout must be a duration such as 10m"));
             return switch (arguments.isEmpty() ? "" : arguments.getFirst()) {
-                case "verify" -> verify(place(options), timeout);
+                case "verify" -> verify(extensions(options), place(options), timeout);
                 case "list" -> list(place(options), timeout);
                 case "restore" -> restore(options, timeout);
                 case "resume" -> resume(place(options), timeout);
@@ -95,8 +98,9 @@ record BackupCommand(List<String> arguments, PrintStream output, PrintStream err
         }
     }
 
-    private ExitCode verify(BackupPlace place, Duration timeout) {
-        return attempt("not verified: ", source -> proof(source, timeout).verify(place));
+    private ExitCode verify(List<Path> extensions, BackupPlace place, Duration timeout) {
+        return attempt(
+                "not verified: ", source -> proof(source, timeout, extensions).verify(place));
     }
 
     private ExitCode list(BackupPlace place, Duration timeout) {
@@ -125,11 +129,12 @@ record BackupCommand(List<String> arguments, PrintStream output, PrintStream err
                 .orElse(Credentials.ANONYMOUS);
         var tls = tls(options, node);
         var replace = options.isSet("replace");
+        var extensions = extensions(options);
         var place = place(options);
         return attempt("restore failed: ", source -> {
             var client = new ApiClient(tls.map(config -> Tls.read("http", config)), () -> user);
             new TableRestore(new LoadClient(client, node, timeout), tables, replace, output)
-                    .run(proof(source, timeout), place);
+                    .run(proof(source, timeout, extensions), place);
         });
     }
 
@@ -173,9 +178,16 @@ record BackupCommand(List<String> arguments, PrintStream output, PrintStream err
         return values.isEmpty() ? Optional.empty() : Optional.of(values.getLast());
     }
 
-    private BackupProof proof(BackupSource source, Duration timeout) {
+    private static List<Path> extensions(CommandOptions options) {
+        return value(options, "extensions-path").stream()
+                .flatMap(list -> Stream.of(list.split(",", 0)))
+                .map(Path::of)
+                .toList();
+    }
+
+    private BackupProof proof(BackupSource source, Duration timeout, List<Path> extensions) {
         var scratch = Path.of(System.getenv().getOrDefault("TMPDIR", System.getProperty("java.io.tmpdir")));
-        return new BackupProof(source, timeout, scratch, output);
+        return new BackupProof(source, timeout, scratch, output, extensions);
     }
 
     private ExitCode attempt(String failure, Consumer<BackupSource> work) {

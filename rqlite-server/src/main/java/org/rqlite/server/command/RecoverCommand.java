@@ -59,7 +59,8 @@ record RecoverCommand(List<String> arguments, PrintStream output, PrintStream er
                 and let them join this node. Do not do this while a majority of the old cluster still works.
 
             FILE is only read. The old contents of the data directory are moved to a subdirectory, not deleted.
-            Only the node flags -node-id and -fk have an effect; without them the node keeps its previous values.
+            Without the node flags -node-id and -fk the node keeps its previous values. A node with SQLite extensions
+            needs its -extensions-path, -extensions-allow and -extensions-retire. Other flags have no effect.
             The exit status is 0 on success, and 1 on failure, in which case nothing was changed.
             """;
 
@@ -104,7 +105,8 @@ record RecoverCommand(List<String> arguments, PrintStream output, PrintStream er
     private ExitCode recover(String from, StoppedNode.Options options, CommandLine line) {
         var data = Path.of(line.dataFolder()).toAbsolutePath().normalize();
         var id = Optional.of(line.word("node-id")).filter(given -> !given.isEmpty());
-        var node = new StoppedNode(data, options);
+        var extensions = ServerConfig.extensions(line);
+        var node = new StoppedNode(data, options, extensions.paths());
         var ended = new CountDownLatch(1);
         Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(() -> stop(node, ended)));
         try {
@@ -114,7 +116,7 @@ record RecoverCommand(List<String> arguments, PrintStream output, PrintStream er
                         obstacle.get().text() + ": " + obstacle.get().cure());
             }
             var origin = from.isEmpty() ? node : picked(from);
-            var done = new Refounding(data, id, line.toggle("fk")).run(origin, halt);
+            var done = new Refounding(data, id, line.toggle("fk"), extensions).run(origin, halt);
             output.print("""
                     %s is now the data directory of node %s, the only one of a new cluster, which begins with the
                     database that was in %s
@@ -161,6 +163,10 @@ record RecoverCommand(List<String> arguments, PrintStream output, PrintStream er
         var id = line.word("node-id");
         return "rqlited recover -skip " + all.collect(Collectors.joining(","))
                 + (id.isEmpty() ? "" : " -node-id " + quoted(id))
+                + Stream.of("extensions-path", "extensions-allow", "extensions-retire")
+                        .filter(flag -> !line.word(flag).isEmpty())
+                        .map(flag -> " -" + flag + " " + quoted(line.word(flag)))
+                        .collect(Collectors.joining())
                 + (line.toggle("fk") ? " -fk " : " ")
                 + quoted(Path.of(line.dataFolder()).toAbsolutePath().normalize().toString());
     }

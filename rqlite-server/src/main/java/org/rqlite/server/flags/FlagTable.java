@@ -106,12 +106,11 @@ final class FlagTable {
                             "24h",
                             "Minimum interval between automatic runs of PRAGMA optimize; 0h disables them",
                             new Support.NotBuilt("automatic optimize", Set.of(new FlagValue.Span(Duration.ZERO)))),
-                    Flag.later(
+                    Flag.built(
                             "extensions-path",
                             STRING,
                             "",
-                            "Comma-separated paths of SQLite extensions, or of directories or archives that contain them",
-                            "SQLite extensions")));
+                            "Comma-separated paths of SQLite extensions, or of directories or archives that contain them")));
 
     private static final FlagGroup QUEUE = new FlagGroup(
             "Queued writes",
@@ -274,6 +273,16 @@ final class FlagTable {
                     Flag.built(
                             "tx-hold", DURATION, "10s", "The same limit for the sum of the silences of a transaction"),
                     Flag.built("tx-idle", DURATION, "1m", "Time after which a silent transaction is rolled back"),
+                    Flag.built(
+                            "extensions-allow",
+                            STRING,
+                            "",
+                            "Comma-separated functions and modules of SQLite extensions that writes may use although they are not known to be deterministic; takes effect once all nodes run with it"),
+                    Flag.built(
+                            "extensions-retire",
+                            STRING,
+                            "",
+                            "Comma-separated names of SQLite extensions that the cluster stops using once all nodes run with this flag"),
                     Flag.built(
                             "disk-reserve",
                             UINT,

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.server.node;
 
+import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -40,5 +41,13 @@ final class LateStore implements Supplier<Services>, DiagnosticSource {
     public Diagnostic report() {
         var opened = store;
         return opened == null ? Diagnostic.section(Map.of("open", Diagnostic.of(false))) : opened.report();
+    }
+
+    /// The section `extensions` of `/status`.
+    Diagnostic extensions() {
+        var opened = store;
+        return opened == null
+                ? Diagnostic.section(Map.of("names", new Diagnostic.Items(List.of())))
+                : opened.extensions();
     }
 }

@@ -197,6 +197,7 @@ public final class Node implements AutoCloseable {
         var program = surroundings.program();
         var sources = new StatusSources(program.version(), surroundings.clock()).sources();
         sources.put("store", late);
+        sources.put("extensions", late::extensions);
         sources.put("network", new NetworkReport());
         sources.put("cluster", StatusSources.cluster(() -> late.get().cluster().self()));
         sources.put("mux", StatusSources.mux(config.addresses().raftBind().toString(), security.peers()));

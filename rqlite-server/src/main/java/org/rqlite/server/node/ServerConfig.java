@@ -102,6 +102,14 @@ public record ServerConfig(
         return new BackupFiles(line.word("auto-backup"), line.word("auto-restore"));
     }
 
+    /// The flags that begin with `-extensions`.
+    public static StoreConfig.Extensions extensions(CommandLine line) {
+        return new StoreConfig.Extensions(
+                line.entries("extensions-path").stream().map(Path::of).toList(),
+                line.entries("extensions-retire"),
+                line.entries("extensions-allow"));
+    }
+
     /// What the log needs, which is there before all else.
     public static LogConfig log(CommandLine line) {
         var format = line.word("log-format").equals("json") ? LogFormat.JSON : LogFormat.LINE;
@@ -179,6 +187,11 @@ public record ServerConfig(
         var most = line.whole("db-max-ro-conns");
         int readers = most == 0 ? initial.readers() : (int) Math.min(most, initial.readers());
         return new StoreConfig.Sqlite(
-                readers, initial.lengthMax(), initial.mmap(), line.span("db-write-budget"), line.whole("disk-reserve"));
+                readers,
+                initial.lengthMax(),
+                initial.mmap(),
+                line.span("db-write-budget"),
+                line.whole("disk-reserve"),
+                extensions(line));
     }
 }

@@ -14,7 +14,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
-import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.SortedMap;
@@ -45,7 +44,6 @@ public final class StatusSources {
     public SortedMap<String, DiagnosticSource> sources() {
         var sources = new TreeMap<String, DiagnosticSource>();
         sources.put("build", this::build);
-        sources.put("extensions", () -> Diagnostic.section(Map.of("names", new Diagnostic.Items(List.of()))));
         sources.put("node", this::node);
         sources.put("os", StatusSources::os);
         sources.put("runtime", StatusSources::runtime);

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.rqlite.engine.log.ConnectionState;
 import org.rqlite.engine.log.Entry;
+import org.rqlite.engine.log.ExtensionSet;
 import org.rqlite.engine.log.LoggedRequest;
 import org.rqlite.engine.log.Position;
 import org.rqlite.engine.log.RequestResult;
@@ -63,6 +64,14 @@ public interface AppliedDatabase {
     /// @return why it is no database, if so: then nothing was changed
     /// @throws IOException if the disk refuses; nothing may be applied after that
     Optional<String> load(Path file, Entry.Load load, Applied state) throws IOException;
+
+    /// Applies what follows with other SQLite extensions. The verdict follows from the database alone (E3).
+    ///
+    /// @return false if it cannot have them, and keeps those that it had
+    /// @throws IOException if the disk refuses
+    default boolean extend(ExtensionSet set) throws IOException {
+        return false;
+    }
 
     /// Hashes a piece of the database as it is now, beside what is applied next, if there is somebody to ask for it.
     ///

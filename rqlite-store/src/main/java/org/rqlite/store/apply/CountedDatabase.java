@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.rqlite.engine.log.ConnectionState;
 import org.rqlite.engine.log.Entry;
+import org.rqlite.engine.log.ExtensionSet;
 import org.rqlite.engine.log.LoggedRequest;
 import org.rqlite.engine.log.Position;
 import org.rqlite.engine.log.RequestResult;
@@ -44,6 +45,11 @@ public record CountedDatabase(AppliedDatabase database, DatabaseCounters counter
     @Override
     public ConnectionState connectionState() {
         return database.connectionState();
+    }
+
+    @Override
+    public boolean extend(ExtensionSet set) throws IOException {
+        return database.extend(set);
     }
 
     @Override

@@ -16,6 +16,7 @@ import org.rqlite.engine.log.ConnectionState;
 import org.rqlite.engine.log.Entry;
 import org.rqlite.engine.log.EntryCodec;
 import org.rqlite.engine.log.EntryFormatException;
+import org.rqlite.engine.log.ExtensionSet;
 import org.rqlite.engine.log.LoggedRequest;
 import org.rqlite.engine.log.ReplicatedRecord;
 import org.rqlite.engine.log.RequestResult;
@@ -242,6 +243,7 @@ public final class EntryApplier {
             case Entry.Chunk chunk -> group.record = Optional.of(piece(item.at(), chunk, group));
             case Entry.Abort(var upload) -> group.record = Optional.of(aborted(group.founded(), upload));
             case Entry.Load load -> load(item.at(), load, group);
+            case Entry.SectionSet set when set.name().equals(ExtensionSet.SECTION) -> extend(item.at(), set, group);
             case Entry.Check(var from) -> {
                 group.run(); // all that comes before is compared, too
                 database.check(item.at(), from);
@@ -299,6 +301,18 @@ public final class EntryApplier {
         group.record = Optional.of(loaded);
         group.clean = Optional.of(at);
         group.outcomes.add(done);
+    }
+
+    private void extend(TermIndex at, Entry.SectionSet entry, Group group) throws IOException {
+        group.run(); // with the extensions before it
+        var record = group.founded();
+        var set = ExtensionSet.decode(entry.content());
+        var was = ExtensionSet.of(group.record);
+        // a file that is on its way was checked with the present set (E3)
+        if (record.upload().isPresent() || set.present().equals(was.present())) return;
+        var now = database.extend(set) ? set.prevailing(was, at.index()) : was.prevailing(set, at.index());
+        record = record.after(new Entry.SectionSet(entry.name(), now.encode()));
+        group.record = Optional.of(withFence(record, database.connectionState().fence()));
     }
 
     private static boolean isWhole(ReplicatedRecord record, Entry.Load load) {

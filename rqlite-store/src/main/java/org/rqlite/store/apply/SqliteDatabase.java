@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import org.rqlite.api.Halt;
 import org.rqlite.engine.log.ConnectionState;
 import org.rqlite.engine.log.Entry;
+import org.rqlite.engine.log.ExtensionSet;
 import org.rqlite.engine.log.LoggedRequest;
 import org.rqlite.engine.log.Position;
 import org.rqlite.engine.log.RequestResult;
@@ -19,6 +20,8 @@ import org.rqlite.engine.sqlite.BrokenDatabaseException;
 import org.rqlite.engine.sqlite.Checkpoint;
 import org.rqlite.engine.sqlite.DamageCheck;
 import org.rqlite.engine.sqlite.EngineConfig;
+import org.rqlite.engine.sqlite.ExtensionChange;
+import org.rqlite.engine.sqlite.Extensions;
 import org.rqlite.engine.sqlite.SqliteEngine;
 import org.rqlite.store.disk.DatabaseFolder;
 import org.rqlite.store.disk.SnapshotOutcome;
@@ -62,7 +65,8 @@ public final class SqliteDatabase implements AppliedDatabase {
 
     /// Moves the WAL beside a database file, such as that of an interrupted snapshot, into the file.
     public static void finishCheckpoint(Path databaseFile) throws IOException {
-        try (var engine = SqliteEngine.open(EngineConfig.of(databaseFile), ConnectionState.founding(false))) {
+        try (var engine = SqliteEngine.open(
+                EngineConfig.of(databaseFile).with(Extensions.UNKNOWN), ConnectionState.founding(false))) {
             if (engine.checkpoint() instanceof Checkpoint.Busy) {
                 throw new IOException("another process has " + databaseFile + " open: stop that process");
             }
@@ -128,6 +132,11 @@ public final class SqliteDatabase implements AppliedDatabase {
     }
 
     @Override
+    public boolean extend(ExtensionSet set) throws IOException {
+        return ExtensionChange.apply(engine, set).isEmpty();
+    }
+
+    @Override
     public void check(TermIndex at, Position from) {
         checks.begin(at, from, engine::readContent);
     }
@@ -159,6 +168,7 @@ public final class SqliteDatabase implements AppliedDatabase {
         @Override
         public ConnectionState swap() throws IOException {
             state = Applied.of(folder.replace());
+            engine.config().extensions().use(ExtensionSet.of(state.record()));
             return state.record().orElseThrow().connection();
         }
 

@@ -89,7 +89,8 @@ public final class LocalBackups implements Backups {
         try {
             if (backup.fromLeader()) levels.requireReadyLeader();
             if (node.leaderId().isEmpty() && !isAllApplied()) {
-                try (var whole = WholeCopy.make(node, data, folder, scratch(), room)) {
+                try (var whole = WholeCopy.make(
+                        node, data, folder, scratch(), room, engine.config().extensions())) {
                     BackupSink watched = (bytes, offset, length) -> {
                         room.require(0);
                         sink.piece(bytes, offset, length);

@@ -8,9 +8,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.UUID;
 import org.rqlite.engine.log.ConnectionState;
+import org.rqlite.engine.log.ExtensionSet;
 import org.rqlite.engine.log.ReplicatedRecord;
 import org.rqlite.engine.sqlite.DamageCheck;
 import org.rqlite.engine.sqlite.EngineConfig;
+import org.rqlite.engine.sqlite.Extensions;
 import org.rqlite.engine.sqlite.SqliteEngine;
 import org.rqlite.store.apply.Applied;
 import org.rqlite.store.apply.SqliteDatabase;
@@ -40,13 +42,15 @@ public record WholeCopy(Path scratch, DatabaseFolder folder, SqliteEngine engine
     /// @param scratch does not exist
     /// @param room ends the copying before it fills the disk
     /// @throws IOException if the disk refuses, or there is nothing to copy
-    static WholeCopy make(RaftNode node, Path data, DatabaseFolder source, Path scratch, BackupRoom room)
+    static WholeCopy make(
+            RaftNode node, Path data, DatabaseFolder source, Path scratch, BackupRoom room, Extensions extensions)
             throws IOException {
         var cluster = node.cluster().orElseThrow(() -> new IOException("this node belongs to no cluster"));
         var folder = DatabaseFolder.open(scratch, FaultPoints.NONE);
         try {
             var start = node.view().snapshot().index() < 0 ? Applied.NONE : copy(source, folder, room);
-            return new WholeCopy(scratch, folder, apply(scratch, folder, start, data.resolve("raft"), cluster, room));
+            return new WholeCopy(
+                    scratch, folder, apply(scratch, folder, start, data.resolve("raft"), cluster, room, extensions));
         } catch (IOException | RuntimeException e) {
             FolderTree.delete(scratch);
             throw e;
@@ -56,9 +60,10 @@ public record WholeCopy(Path scratch, DatabaseFolder folder, SqliteEngine engine
     /// Opens a copy so that a log can be applied to it.
     ///
     /// @param start what the copy holds
-    public static SqliteEngine open(DatabaseFolder folder, Applied start) {
+    public static SqliteEngine open(DatabaseFolder folder, Applied start, Extensions extensions) {
         var state = start.record().map(ReplicatedRecord::connection).orElse(ConnectionState.founding(false));
-        var engine = SqliteEngine.open(EngineConfig.of(folder.databaseFile()).with(DamageCheck.VERIFIED), state);
+        var config = EngineConfig.of(folder.databaseFile()).with(extensions.with(ExtensionSet.of(start.record())));
+        var engine = SqliteEngine.open(config.with(DamageCheck.VERIFIED), state);
         try {
             engine.raise(start.record().map(ReplicatedRecord::featureLevel).orElse(1));
             return engine;
@@ -70,9 +75,15 @@ public record WholeCopy(Path scratch, DatabaseFolder folder, SqliteEngine engine
 
     /// Applies a log to a copy of what it goes on from, and folds all into the copy's main file.
     private static SqliteEngine apply(
-            Path scratch, DatabaseFolder folder, Applied start, Path raft, UUID cluster, BackupRoom room)
+            Path scratch,
+            DatabaseFolder folder,
+            Applied start,
+            Path raft,
+            UUID cluster,
+            BackupRoom room,
+            Extensions extensions)
             throws IOException {
-        var engine = open(folder, start);
+        var engine = open(folder, start, extensions);
         try {
             var database = new SqliteDatabase(engine, folder);
             new LogReplay(database, start, DatabaseFolder.temporary(scratch), group -> {

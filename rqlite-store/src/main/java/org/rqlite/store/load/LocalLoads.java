@@ -21,7 +21,9 @@ import org.rqlite.api.RefusedException;
 import org.rqlite.api.RequestTooLargeException;
 import org.rqlite.api.Served;
 import org.rqlite.api.TransactionFailedException;
+import org.rqlite.engine.log.ExtensionSet;
 import org.rqlite.engine.log.LoggedKey;
+import org.rqlite.engine.sqlite.Extensions;
 import org.rqlite.engine.sqlite.PlatformIndexes;
 import org.rqlite.engine.sqlite.QuickCheck;
 import org.rqlite.store.disk.DatabaseHeader;
@@ -47,13 +49,21 @@ public final class LocalLoads {
     private final Path temporary;
     private final String self;
     private final long memoryBytes;
+    private final Extensions extensions;
     private final Semaphore place = new Semaphore(1);
     private final AtomicLong names = new AtomicLong();
 
     /// @param temporary emptied at each start
     /// @param memoryBytes the part of the heap that the node may plan with
     public LocalLoads(
-            RaftNode node, ReadLevels levels, RoomRules rules, Path temporary, String self, long memoryBytes) {
+            RaftNode node,
+            ReadLevels levels,
+            RoomRules rules,
+            Path temporary,
+            String self,
+            long memoryBytes,
+            Extensions extensions) {
+        this.extensions = extensions;
         this.node = node;
         this.levels = levels;
         this.rules = rules;
@@ -94,7 +104,7 @@ public final class LocalLoads {
             try {
                 receive(database, file);
                 if (Files.size(file) > 0 && !DatabaseHeader.isDatabase(file)) return text.of(file);
-                check(file);
+                check(file, extensions);
                 return use.of(file);
             } finally {
                 Files.deleteIfExists(file);
@@ -124,14 +134,19 @@ public final class LocalLoads {
     private Served load(Path file, Optional<IdempotencyKey> key, Runnable lastCheck) {
         if (!node.isReadyLeader()) throw new NotLeaderException();
         try {
-            PlatformIndexes.adapt(file);
+            var set = ExtensionSet.of(node.applied().record()).present();
+            PlatformIndexes.adapt(file, extensions.with(set));
             var size = Files.size(file);
             if (room() - RESERVE_BYTES < (COPIES - 1) * size) throw noRoom(size);
             rules.checkLoad(size);
             DatabaseHeader.mark(file, DatabaseHeader.WAL); // as the writer would, but outside of a checkpoint (I5)
             var sum = DatabaseHeader.sum(file);
             var logged = key.map(given -> LoggedKey.of(given, sum));
-            var committed = new DatabaseProposer(node.proposer()).load(file, sum, logged, lastCheck);
+            var committed = new DatabaseProposer(node.proposer()).load(file, sum, logged, () -> {
+                lastCheck.run();
+                if (!set.equals(ExtensionSet.of(node.applied().record()).present())) // E3
+                throw new OverloadedException("the extensions changed during the load, nothing was loaded: try again");
+            });
             var _ = Results.of(committed.result());
             return Results.served(committed);
         } catch (TransactionFailedException e) {
@@ -166,12 +181,12 @@ public final class LocalLoads {
     }
 
     /// Refuses a file that is no whole database, by an [InvalidDatabaseException]. Changes its header.
-    public static void check(Path file) throws IOException {
+    public static void check(Path file, Extensions extensions) throws IOException {
         var fault = DatabaseHeader.fault(file);
         if (fault.isPresent()) throw new InvalidDatabaseException(fault.get());
         DatabaseHeader.mark(file, DatabaseHeader.ROLLBACK); // a write-ahead log that is not there holds nothing back
         var timeMax = CHECK_MIN.plusSeconds(Files.size(file) / CHECK_BYTES_PER_SECOND);
-        var damage = QuickCheck.fault(file, timeMax);
+        var damage = QuickCheck.fault(file, timeMax, extensions);
         if (damage.isPresent()) throw new InvalidDatabaseException(damage.get());
     }
 

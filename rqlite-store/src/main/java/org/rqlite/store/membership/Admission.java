@@ -30,6 +30,7 @@ final class Admission {
     private final RaftNode raft;
     private final AddressBook book;
     private final Callers callers;
+    private final ExtensionCheck extensions;
     private final Announcing announcing;
     private final Changes changes;
     private final MissingVoters lost;
@@ -45,7 +46,9 @@ final class Admission {
             Announcing announcing,
             Changes changes,
             MissingVoters lost,
-            JoinCounters counters) {
+            JoinCounters counters,
+            ExtensionCheck extensions) {
+        this.extensions = extensions;
         this.self = self;
         this.raft = raft;
         this.book = book;
@@ -74,7 +77,8 @@ final class Admission {
         var record = raft.applied().record();
         if (!raft.isReadyLeader() || record.isEmpty()) return notLeader();
         announcing.warnOfExpect(from);
-        var misfit = misfit(from, record.get()).or(() -> callers.unreachable(from));
+        var misfit =
+                misfit(from, record.get()).or(() -> callers.unreachable(from)).or(() -> extensions.misfit(from));
         if (misfit.isPresent()) return refused(from, misfit.get());
         try {
             if (!turn.tryLock(TURN.toMillis(), TimeUnit.MILLISECONDS)) {

@@ -72,8 +72,16 @@ public final class ClusterMembership implements Formation, AutoCloseable {
         this.joining = new Joining(
                 self, founding, book, listed, parts.client(), introductions, () -> knowsLeader() && isMember());
         this.lost = new MissingVoters(self, raft, book, parts.record());
-        this.admission =
-                new Admission(self, raft, book, callers, announcing, changes, lost, new JoinCounters(parts.metrics()));
+        this.admission = new Admission(
+                self,
+                raft,
+                book,
+                callers,
+                announcing,
+                changes,
+                lost,
+                new JoinCounters(parts.metrics()),
+                new ExtensionCheck(self, raft, parts.client()));
         this.removals = new RemovalAndStepDown(self, raft, book, parts.client(), changes);
         this.membership = new RecordKeeper(self, founding, book, admission::isUnderWay);
         this.wishes = new MemberWishes(self, book, parts.client());

@@ -20,6 +20,7 @@ public final class ReadLevels {
     private final Leadership leadership;
     private final LinearizableRead linearizable;
     private volatile boolean restoring; // once false, for good
+    private volatile boolean settling;
 
     /// @param self this node's id
     /// @param restoring whether only reads at level `NONE` are served, until [#endRestore()]
@@ -80,6 +81,7 @@ public final class ReadLevels {
         switch (leadership.role()) {
             case READY -> {
                 if (restoring) throw new NotReadyException(); // the restore would replace a write (S15)
+                if (settling) throw new NotReadyException();
             }
             case LEADING -> throw new NotReadyException();
             case FOLLOWING ->
@@ -92,6 +94,15 @@ public final class ReadLevels {
 
     public boolean isRestoring() {
         return restoring;
+    }
+
+    /// Whether the node has just started, and waits for its extensions to come into force.
+    public boolean isSettling() {
+        return settling;
+    }
+
+    public void settling(boolean waits) {
+        settling = waits;
     }
 
     public void endRestore() {

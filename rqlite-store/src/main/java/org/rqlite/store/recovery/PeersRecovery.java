@@ -101,10 +101,12 @@ record PeersRecovery(Startup startup, List<Peer> listed, Peer self) {
     /// A new cluster, not the old one with fewer members: lost nodes that come back must not be able to outvote it
     /// (S2).
     private void found(LogEnd origin) {
+        var extensions = startup.config().sqlite().extensions();
         var node = new StoppedNode(
                 data(),
                 new StoppedNode.Options(
-                        List.of(), false, this::report, request -> "rqlited recover -skip " + request + " " + data()));
+                        List.of(), false, this::report, request -> "rqlited recover -skip " + request + " " + data()),
+                extensions.paths());
         var withFiles = new Refounding.Origin() {
             @Override
             public void prepare() throws IOException {
@@ -123,7 +125,7 @@ record PeersRecovery(Startup startup, List<Peer> listed, Peer self) {
             }
         };
         var done = new Refounding(
-                        data(), Optional.of(self.id()), startup.config().foreignKeys())
+                        data(), Optional.of(self.id()), startup.config().foreignKeys(), extensions)
                 .run(withFiles, startup.around().halt());
         LOG.log(Level.WARNING, "created a new cluster from this node's log; the old data is in " + done.replaced());
     }

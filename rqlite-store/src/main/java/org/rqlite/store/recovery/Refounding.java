@@ -8,6 +8,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
 import org.rqlite.api.BackupSink;
@@ -23,6 +24,7 @@ import org.rqlite.store.disk.DataFolderException;
 import org.rqlite.store.disk.DatabaseFolder;
 import org.rqlite.store.disk.FolderExchange;
 import org.rqlite.store.disk.FolderLock;
+import org.rqlite.store.wait.Polling;
 import org.rqlite.store.wiring.Store;
 
 /// Makes a data folder the only node of a new cluster that begins with a given database: the way on when a database is
@@ -31,8 +33,11 @@ import org.rqlite.store.wiring.Store;
 /// @param dataFolder made if it is missing
 /// @param nodeId of the new node; empty for the id that the folder has
 /// @param foreignKeys the flag `-fk` of the new cluster; it is on as well if it was for the node of this folder
-public record Refounding(Path dataFolder, Optional<String> nodeId, boolean foreignKeys) {
+/// @param extensions of SQLite, for the new cluster
+public record Refounding(
+        Path dataFolder, Optional<String> nodeId, boolean foreignKeys, StoreConfig.Extensions extensions) {
     private static final String USUAL_ID = "localhost:4002"; // the default of -raft-addr
+    private static final Duration READY_MAX = Duration.ofSeconds(30);
     private static final int PIECE_BYTES = 1 << 20;
 
     /// Where the database comes from.
@@ -107,13 +112,15 @@ public record Refounding(Path dataFolder, Optional<String> nodeId, boolean forei
                 usual.ending(),
                 usual.raft(),
                 usual.snapshots(),
-                usual.sqlite(),
+                usual.sqlite().with(extensions),
                 usual.verifyInterval(),
                 usual.slowThreshold(),
                 usual.transactions(),
                 usual.host());
         try (var store = Store.open(config, halt, InstantSource.system(), new SecureRandom())) {
             store.formation().foundAlone();
+            var _ = Polling.until(
+                    () -> store.services().cluster().leader().isPresent(), READY_MAX); // for its extensions
             store.services().loads().boot(sink -> copy(database, sink));
         }
     }

@@ -34,6 +34,7 @@ import org.rqlite.store.disk.FaultPoints;
 import org.rqlite.store.disk.LogFolder;
 import org.rqlite.store.disk.Recovered;
 import org.rqlite.store.disk.StoppedDatabase;
+import org.rqlite.store.extension.ExtensionFiles;
 import org.rqlite.store.inspect.LogListing;
 import org.rqlite.store.raft.LogReplay;
 import org.rqlite.store.raft.RaftConfig;
@@ -44,6 +45,7 @@ public final class StoppedNode implements Refounding.Origin {
 
     private final Path dataFolder;
     private final Options options;
+    private final List<Path> extensionPaths;
     private @Nullable ReplayPlan plan; // set by `prepare`
     private volatile boolean stopped;
 
@@ -68,7 +70,9 @@ public final class StoppedNode implements Refounding.Origin {
     ///
     /// @param dataFolder only read; but with skips, a WAL that the next start would discard is deleted
     /// @param options how the log is applied
-    public StoppedNode(Path dataFolder, Options options) {
+    /// @param extensionPaths of the SQLite extensions that the log needs
+    public StoppedNode(Path dataFolder, Options options, List<Path> extensionPaths) {
+        this.extensionPaths = List.copyOf(extensionPaths);
         this.dataFolder = dataFolder;
         this.options = options;
     }
@@ -106,7 +110,8 @@ public final class StoppedNode implements Refounding.Origin {
                         + " is lost or damaged: use -from to name a database file to recover from");
         };
         options.progress().accept("applying the log after entry " + (start.at().index() + 1));
-        try (var engine = WholeCopy.open(folder, start)) {
+        try (var engine =
+                WholeCopy.open(folder, start, ExtensionFiles.install(extensionPaths, ExtensionFiles.folder(copy)))) {
             var database = new SqliteDatabase(engine, folder);
             var replay = new LogReplay(database, start, DatabaseFolder.temporary(copy), group -> run(group, engine));
             watched(replay, engine, () -> replay.run(raft, cluster));

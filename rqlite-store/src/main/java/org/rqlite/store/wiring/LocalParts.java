@@ -55,6 +55,7 @@ record LocalParts(
         var levels =
                 new ReadLevels(raft, id, leadership, reads, config.forming().restores());
 
+        levels.settling(!config.sqlite().extensions().paths().isEmpty());
         var rooms = new RoomWatch(id, data, config.sqlite().diskReserve(), engine, raft, book, client);
         var rules = new RoomRules(rooms, engine);
         var budget = config.sqlite().writeBudget();
@@ -82,7 +83,8 @@ record LocalParts(
                 rules,
                 DatabaseFolder.temporary(data),
                 id,
-                config.host().memoryBytes());
+                config.host().memoryBytes(),
+                engine.config().extensions());
         return new LocalParts(
                 leadership, wait, readIndex, levels, rooms, registry, transactions, database, backups, loads);
     }

@@ -58,7 +58,7 @@ public final class Restore {
         try {
             var leads = node.isReadyLeader(); // first: only then is all applied that earlier leaders acknowledged
             if (hasData()) return Turn.HAS_DATA;
-            if (leads) return Turn.LOAD;
+            if (leads) return levels.isSettling() ? Turn.WAIT : Turn.LOAD;
             // refused by a leader that restores; unlike a read it needs no user
             if (!node.awaitApplied(leader.ask(ANSWER_MAX), ANSWER_MAX)) return Turn.WAIT;
             return hasData() ? Turn.HAS_DATA : Turn.SERVED_EMPTY;

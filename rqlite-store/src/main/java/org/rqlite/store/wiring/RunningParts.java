@@ -10,6 +10,7 @@ import org.rqlite.api.Services;
 import org.rqlite.engine.log.ReplicatedRecord;
 import org.rqlite.store.StoreConfig;
 import org.rqlite.store.backup.BackupForwarding;
+import org.rqlite.store.extension.ExtensionKeeper;
 import org.rqlite.store.load.ClusterLoads;
 import org.rqlite.store.load.LoadForwarding;
 import org.rqlite.store.membership.ClusterMembership;
@@ -101,6 +102,7 @@ record RunningParts(
                 .handler()
                 .open(new PeerRequestHandler.Open(raft, book, parts.folder(), local, membership, verifier, registry));
         raft.watch(membership::look);
+        raft.watch(new ExtensionKeeper(parts.self(), raft, membership.wishes(), local.levels(), verifier)::look);
         raft.watch(local.rooms()::look);
         raft.watch(new SortGuard(local.rooms(), parts.engine())::look);
         raft.watch(verifier::look);
@@ -127,7 +129,7 @@ record RunningParts(
                 parts.self(),
                 version,
                 readiness,
-                local.levels()::isRestoring,
+                () -> local.levels().isRestoring() || local.levels().isSettling(),
                 local.leaderWait(),
                 consensus.counters(),
                 local.rooms()::answer);

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.random.RandomGenerator;
 import org.rqlite.engine.log.ConnectionState;
+import org.rqlite.engine.log.ExtensionSet;
 import org.rqlite.engine.log.ReplicatedRecord.Member;
 import org.rqlite.engine.sqlite.EngineConfig;
 import org.rqlite.engine.sqlite.SqliteEngine;
@@ -29,6 +30,8 @@ import org.rqlite.store.disk.NodeFile;
 import org.rqlite.store.disk.Recovered;
 import org.rqlite.store.disk.RejoinFile;
 import org.rqlite.store.disk.StoppedDatabase;
+import org.rqlite.store.extension.ExtensionFiles;
+import org.rqlite.store.extension.ExtensionKeeper;
 import org.rqlite.store.founding.EntryState;
 import org.rqlite.store.founding.FoundingFile;
 import org.rqlite.store.founding.FoundingId;
@@ -72,14 +75,19 @@ record StorageParts(FolderLock lock, Self self, DatabaseFolder folder, Applied r
         SqliteEngine engine = null;
         try {
             if (!config.host().shared()) SqliteEngine.keepTemporaryFilesIn(DatabaseFolder.temporary(data));
+            var extensions = ExtensionFiles.install(config.sqlite().extensions().paths(), ExtensionFiles.folder(data));
+            var wish = ExtensionKeeper.wish(config.sqlite().extensions(), extensions);
             var node = finishDropping(data, identify(config, around.random()));
             var recovered = recover(config, node, folder, around);
             var record = recovered.record();
             var state = record.map(known -> known.connection()).orElse(ConnectionState.founding(config.foreignKeys()));
-            engine = SqliteDatabase.open(engineConfig(config, folder), state, folder);
+            engine = SqliteDatabase.open(
+                    engineConfig(config, folder).with(extensions.with(ExtensionSet.of(record))), state, folder);
             if (record.isPresent()) engine.raise(record.get().featureLevel());
             if (recovered.at().index() >= 0) folder.checkInBackground(around.halt());
-            return new StorageParts(lock, self(config, node, engine.sqliteVersion()), folder, recovered, engine);
+            var self = self(config, node, engine.sqliteVersion());
+            self.wish(ExtensionSet.SECTION, wish);
+            return new StorageParts(lock, self, folder, recovered, engine);
         } catch (IOException | RuntimeException | Error e) {
             if (engine != null) engine.close();
             folder.close();

@@ -29,6 +29,7 @@ import org.rqlite.store.StoreConfig;
 import org.rqlite.store.StoreException;
 import org.rqlite.store.damage.DamagedFolderException;
 import org.rqlite.store.disk.DataFolderException;
+import org.rqlite.store.extension.ExtensionKeeper;
 import org.rqlite.store.raft.RaftNode;
 import org.rqlite.store.status.StoreGauges;
 import org.rqlite.store.status.StoreReport;
@@ -158,6 +159,13 @@ public final class Store implements DiagnosticSource, AutoCloseable {
     /// @return knows this node, and nothing else
     public static Services notOpen(Peer self, Supplier<String> opening) {
         return new ClosedServices(self, opening).services();
+    }
+
+    /// The SQLite extensions of the node and of its cluster.
+    ///
+    /// @return the section `extensions` of `/status`
+    public Diagnostic extensions() {
+        return ExtensionKeeper.report(config, parts.engine().config().extensions(), node);
     }
 
     /// The node's way into a cluster.
