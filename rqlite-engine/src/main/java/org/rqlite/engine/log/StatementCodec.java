@@ -61,7 +61,22 @@ public final class StatementCodec {
     private static void put(ByteWriter out, Parameter parameter) {
         out.put(tag(parameter.value()) | (parameter.isNamed() ? NAMED : 0));
         if (parameter.isNamed()) out.putText(parameter.name());
-        switch (parameter.value()) {
+        putContent(out, parameter.value());
+    }
+
+    /// Writes one value.
+    public static void put(ByteWriter out, Value value) {
+        out.put(tag(value));
+        putContent(out, value);
+    }
+
+    /// Reads one value.
+    public static Value getValue(ByteReader in) {
+        return getParameter(in).value();
+    }
+
+    private static void putContent(ByteWriter out, Value content) {
+        switch (content) {
             case Value.Null _ -> {}
             case Value.Int(var value) -> out.putSigned(value);
             case Value.Real(var value) -> out.putLong(Double.doubleToRawLongBits(value));

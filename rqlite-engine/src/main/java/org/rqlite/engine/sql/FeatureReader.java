@@ -38,6 +38,7 @@ final class FeatureReader {
             if (name.startsWith("sqlite_stat") && isWritten(i)) found.add(Feature.WRITES_STATISTICS);
             if (name.equals(OURS) && (token.kind() != Kind.STRING || isWritten(i) || is(i - 1, "FROM")))
                 found.add(Feature.NAMES_OURS);
+            readForCapture(i, name);
             var function = LocalNames.isPragmaFunction(name);
             if (function || name.equals(LocalNames.PAGES)) found.add(Feature.NAMES_LOCAL_TABLE);
             if (function && isRead(i) && !isViewOfTables(name)) found.add(Feature.READS_NODE);
@@ -45,7 +46,21 @@ final class FeatureReader {
             if (name.equals(LocalNames.PAGES) && isRead(i)) found.add(Feature.READS_PAGES);
         }
         if (verb == Verb.CREATE && makesTemporary()) found.add(Feature.TEMPORARY);
+        if (found.contains(Feature.TEMPORARY) && (is(1, "TRIGGER") || is(2, "TRIGGER")))
+            found.add(Feature.DISTURBS_CAPTURE);
         return found;
+    }
+
+    private void readForCapture(int at, String name) {
+        if (name.startsWith(SchemaText.CAPTURE_PREFIX)) found.add(Feature.NAMES_CAPTURE);
+        if (is(at, "REPLACE") && (at + 1 == tokens.size() || tokens.get(at + 1).kind() != Kind.OPEN))
+            found.add(Feature.REPLACES);
+        if (!name.startsWith("sqlite_")) return;
+        var isOfTemporary = at > 1
+                && tokens.get(at - 1).isSign('.')
+                && tokens.get(at - 2).name().equalsIgnoreCase("temp");
+        if (isOfTemporary || name.equals("sqlite_temp_schema") || name.equals("sqlite_temp_master"))
+            found.add(Feature.DISTURBS_CAPTURE);
     }
 
     // CREATE TEMP ..., or CREATE [UNIQUE | VIRTUAL] kind [IF NOT EXISTS] temp.name

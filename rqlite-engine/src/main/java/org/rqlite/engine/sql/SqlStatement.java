@@ -50,6 +50,12 @@ public record SqlStatement(
         NAMES_LOCAL_TABLE,
         /// Names a table that the store keeps for itself.
         NAMES_OURS,
+        /// Names an object of capture.
+        NAMES_CAPTURE,
+        /// Makes a temporary trigger, or names the schema of temporary objects.
+        DISTURBS_CAPTURE,
+        /// Resolves conflicts by `REPLACE`, or defines something that does.
+        REPLACES,
         /// Goes back to a savepoint: `ROLLBACK TO`.
         TO_SAVEPOINT,
         /// Makes a virtual table, which may keep changes in memory until a transaction ends.

@@ -117,8 +117,16 @@ public final class StatementGate {
             case INDEXES_MATHEMATICS ->
                 Optional.of(
                         "exp(), ln(), sin() and the like are not supported in an index or generated column: another SQLite gives other last digits and would miss rows; keep the value in a column of its own");
-            case CHECKS_INTEGRITY, DEFERRED, ENLARGES, INDEXES_LIKE, NAMES_LOCAL_TABLE, VIRTUAL, TO_SAVEPOINT ->
-                Optional.empty();
+            case CHECKS_INTEGRITY,
+                    DEFERRED,
+                    ENLARGES,
+                    INDEXES_LIKE,
+                    NAMES_LOCAL_TABLE,
+                    NAMES_CAPTURE,
+                    DISTURBS_CAPTURE,
+                    REPLACES,
+                    VIRTUAL,
+                    TO_SAVEPOINT -> Optional.empty();
         };
     }
 

@@ -29,7 +29,16 @@ record CurrentReaders(EngineConfig config, Supplier<Connections> now, Supplier<C
 
     /// Does work of the node's own. A reader's trouble is not the writer's: the node goes on.
     void work(String what, ReaderPool.Work work) {
-        use(used -> used.readers().run((reader, limit) -> {
+        use(used -> used.readers().run(guarded(what, work)));
+    }
+
+    /// The same for a client's work, within its limit.
+    void work(String what, ReadLimit limit, ReaderPool.Work work) {
+        use(used -> used.readers().run(guarded(what, work), limit));
+    }
+
+    private ReaderPool.Work guarded(String what, ReaderPool.Work work) {
+        return (reader, limit) -> {
             try {
                 work.run(reader, limit);
             } catch (SqliteException e) {
@@ -37,7 +46,7 @@ record CurrentReaders(EngineConfig config, Supplier<Connections> now, Supplier<C
                 var stopped = e.primaryCode() == ResultCodes.INTERRUPT;
                 throw new OverloadedException(what + " failed: " + (stopped ? limit.reason() : e.getMessage()));
             }
-        }));
+        };
     }
 
     void query(Request request, ResultSink results, Cancellation cancellation) {

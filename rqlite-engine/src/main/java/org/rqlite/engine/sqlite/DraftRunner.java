@@ -42,6 +42,7 @@ final class DraftRunner {
     void begin(long lastInsertId) {
         beginTransaction();
         writer.counters().begin(lastInsertId);
+        writer.capture().beginDraft();
         untouched = true;
         restarted = false;
     }
@@ -91,6 +92,7 @@ final class DraftRunner {
             var guarded = !request.transaction() && writer.schema().virtualTables();
             var result = texts.run(text, request.kind(), compiled, guarded);
             checkShadowTriggers();
+            if (writer.capture().lacksRoom()) watch.stop(new Draft.OutOfRoom());
             if (writer.steps().reached()) watch.outOfBudget();
             if (!watch.endText(size(result))) return;
             results.add(result);

@@ -13,6 +13,7 @@ import org.rqlite.engine.sql.ScriptCache;
 /// replaced when they change or when a draft may have left a trace on it. One thread.
 final class Drafter implements AutoCloseable {
     private static final long QUOTA_SUSPECT_BYTES = 1 << 20;
+    private static final int NOTE_COPIES = 4; // of a captured row: its note, their journal, the change file, the WAL
 
     private final Writer original;
     private final long schemaVersion;
@@ -35,6 +36,7 @@ final class Drafter implements AutoCloseable {
         writer.run("BEGIN IMMEDIATE");
         writer.raise(original.level());
         writer.run("ROLLBACK");
+        writer.capture().follow(original.capture());
         runner = new DraftRunner(writer, scripts);
         pageBytes = writer.number("PRAGMA page_size");
     }
@@ -142,6 +144,7 @@ final class Drafter implements AutoCloseable {
 
     private Optional<Draft> run(DraftRequest request, DraftWatch watch) {
         limit(request.roomBytes());
+        writer.capture().beginDrafted(request.roomBytes() / NOTE_COPIES);
         watch.beginRequest(request);
         try {
             runner.run(request.request(), watch);

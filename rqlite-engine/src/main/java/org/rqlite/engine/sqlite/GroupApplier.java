@@ -48,16 +48,29 @@ final class GroupApplier {
                 }
             }
         } catch (SqliteException e) {
-            // a statement of our own, such as BEGIN: no request is to blame
-            writer.checkNotStopped();
-            ResultCodes.haltIfBroken(e);
-            throw new IllegalStateException(
-                    "unexpected error of SQLite, code=" + e.code() + " error=" + e.getMessage(), e);
+            throw unexpected(e);
         }
         runner.end(); // not after a failure: the node's last message names the statement
         writer.checkNotStopped(); // an interruption may have passed for the failure of a request
         writer.publishFence();
         return results;
+    }
+
+    /// Captures changes by these rules from the next request on.
+    void capture(CaptureRules rules, ChangeSink sink) {
+        try {
+            writer.capture().follow(rules, sink);
+        } catch (SqliteException e) {
+            throw unexpected(e);
+        }
+    }
+
+    // of a statement of our own, such as BEGIN: no request is to blame
+    private IllegalStateException unexpected(SqliteException e) {
+        writer.checkNotStopped();
+        ResultCodes.haltIfBroken(e);
+        return new IllegalStateException(
+                "unexpected error of SQLite, code=" + e.code() + " error=" + e.getMessage(), e);
     }
 
     // results of the first requests, at least one, of as many as one transaction may hold; nothing looks ahead for its
@@ -82,7 +95,10 @@ final class GroupApplier {
             results.add(result.get());
             if (results.size() >= groupRequestsMax || System.nanoTime() - begun > GROUP_NANOS_MAX) break;
         }
-        if (writer.attempt("COMMIT").isEmpty()) return results;
+        if (writer.attempt("COMMIT").isEmpty()) {
+            writer.capture().drain();
+            return results;
+        }
         giveUp(insertId, rows, fence);
         return requests.subList(0, results.size()).stream().map(runner::alone).toList();
     }

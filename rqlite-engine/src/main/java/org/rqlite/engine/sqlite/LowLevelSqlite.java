@@ -187,6 +187,11 @@ final class LowLevelSqlite implements SqliteConnection {
     }
 
     @Override
+    public void defineDirect(String name, int arguments, SqlFunction function) {
+        invoke(() -> Function.create(connection, name, new FunctionCall(function), arguments, UTF_8 | DIRECT_ONLY));
+    }
+
+    @Override
     public String version() {
         return call(db::libversion);
     }

@@ -30,6 +30,7 @@ final class Reader implements AutoCloseable {
     private static final Logger LOG = System.getLogger(Reader.class.getName());
     private static final String READS_SCHEMA = "SELECT count(*) FROM sqlite_schema";
     private static final String BEGINS_READING = "SELECT 1 FROM sqlite_schema LIMIT 1";
+    private static final String BEGINS = "SAVEPOINT rqlite_read"; // a transaction, unless one is open already
     private static final String FEWER = "; select fewer or smaller values";
     private static final int TOO_BIG = 18; // SQLITE_TOOBIG
     private static final Set<String> MAKE_BLOBS = Set.of("zeroblob", "randomblob");
@@ -141,7 +142,7 @@ final class Reader implements AutoCloseable {
 
     /// Answers a request.
     void read(Request request, ReadLimit requestLimit, ResultSink results) {
-        if (request.transaction()) connection.run("BEGIN");
+        if (request.transaction()) connection.run(BEGINS);
         limitBy(requestLimit);
         qualified = request.qualified();
         exact = request.exact().orElse(null);
@@ -158,6 +159,11 @@ final class Reader implements AutoCloseable {
     /// Stays with the present state of the database until [#unpin].
     void pin() {
         if (functions == null) functions = RequestFunctions.install(connection);
+        beginReading();
+    }
+
+    /// The same with SQLite's own functions of time and chance.
+    void beginReading() {
         connection.run("BEGIN");
         var first = statements.take(BEGINS_READING);
         try {
@@ -196,7 +202,7 @@ final class Reader implements AutoCloseable {
     ///
     /// @param tables the only ones; empty for all
     void dump(Set<String> tables, ReadLimit dumpLimit, BackupSink sink) {
-        connection.run("BEGIN");
+        connection.run(BEGINS);
         limitBy(dumpLimit);
         try {
             new SqlDump(connection, dumpLimit, sink).write(tables);

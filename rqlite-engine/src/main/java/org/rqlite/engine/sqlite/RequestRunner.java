@@ -93,6 +93,7 @@ final class RequestRunner {
         if (has(request, statement -> statement.verb().changesSchema()))
             writer.schema().invalidate();
         if (has(request, SqlStatement::lastsForRequest)) writer.endSettings();
+        writer.capture().drain();
         if (has(request, statement -> statement.features().contains(Feature.TEMPORARY))) writer.dropTemporary();
         if (has(request, statement -> statement.verb() == Verb.PRAGMA)) writer.readState();
         if (touches || mayHaveUndone(request, result) || mayTouchShadowTable(request)) writer.reconnectVirtualTables();
@@ -172,6 +173,7 @@ final class RequestRunner {
         writer.functions().begin(request.timeMillis(), request.seed());
         writer.steps().begin(request.stepBudget());
         texts.begin(request);
+        writer.capture().beginRequest(request);
         writer.clearTrouble();
     }
 

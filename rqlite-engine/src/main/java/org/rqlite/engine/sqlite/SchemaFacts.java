@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import org.rqlite.engine.sql.LocalNames;
+import org.rqlite.engine.sql.SchemaText;
 import org.rqlite.engine.sql.SqlScript;
 import org.rqlite.engine.sql.SqlStatement;
 
@@ -21,8 +22,7 @@ final class SchemaFacts {
     /// Functions that look at the connection's counters.
     static final Set<String> COUNTER_FUNCTIONS = Set.of("last_insert_rowid", "changes");
 
-    private static final String SHADOW_SUFFIX =
-            "_(config|content|data|docsize|idx|node|parent|rowid|segdir|segments|stat)\\b";
+    static final String SHADOW_SUFFIX = "_(config|content|data|docsize|idx|node|parent|rowid|segdir|segments|stat)\\b";
     private static final int SCRIPTS_MAX = 10_000;
 
     private final StatementCache statements;
@@ -195,7 +195,7 @@ final class SchemaFacts {
     // of the request that runs; its indexes are gone before a time in them could grow old
     private void readTemporary() {
         var sql = "SELECT sql, type = 'trigger', tbl_name FROM temp.sqlite_schema WHERE name <> 'rqlite_counters'"
-                + " AND sql IS NOT NULL";
+                + " AND sql IS NOT NULL AND name NOT GLOB '" + SchemaText.CAPTURE_PREFIX + "*'";
         var statement = statements.take(sql);
         try {
             for (var row = statement.execute(SqliteStatement.NO_VALUES); row; row = statement.step()) {

@@ -63,6 +63,9 @@ interface SqliteConnection extends AutoCloseable {
     /// @param pure whether equal arguments give equal results, as far as SQLite needs to know
     void define(String name, int arguments, boolean pure, SqlFunction function);
 
+    /// Adds a function that temporary triggers may call, but nothing in the database's own schema.
+    void defineDirect(String name, int arguments, SqlFunction function);
+
     /// Puts a function in place of an extension's. It keeps the flags, so that all connections accept the same
     /// schemas.
     void replace(Extension.Signature taken, SqlFunction function);

@@ -163,6 +163,20 @@ public final class SqliteEngine implements AutoCloseable {
         });
     }
 
+    /// Captures changes from now on, also in a file that takes this one's place (C1). Apply thread only.
+    public void capture(CaptureRules rules, ChangeSink sink) {
+        writing(() -> {
+            drafts.outdate();
+            connections.applier().capture(rules, sink);
+            return true;
+        });
+    }
+
+    /// The reads that begin between two entries of the log.
+    public AlignedReads aligned() {
+        return new AlignedReads(readers);
+    }
+
     /// The settings of the writer's connection, as the last request applied left them (S4). Apply thread
     /// only.
     ///
@@ -318,8 +332,10 @@ public final class SqliteEngine implements AutoCloseable {
             drafts.closeDrafter();
             endContentRead();
             connections.close("stopped: " + why + " took the database's place");
+            var capture = connections.writer().capture();
             connections = Connections.open(config, scripts, swap.swap(), groupRequestsMax);
             connections.writer().raise(level);
+            connections.writer().capture().follow(capture);
             exchanging = false;
             lastCheckpointBusy = false;
         } catch (SqliteException e) {

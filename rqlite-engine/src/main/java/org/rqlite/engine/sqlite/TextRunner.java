@@ -187,12 +187,10 @@ final class TextRunner {
         var analyzes = statement.verb() == Verb.ANALYZE || isOptimize(statement);
         // it goes through the tables in an order that the connection's past decides, unless the schema is read anew
         if (analyzes) writer.readSchemaAnew();
+        var answersRows = statement.returning() || (exact != null && statement.verb() == Verb.PRAGMA);
         try {
-            return step(
-                    statement,
-                    values,
-                    compiled,
-                    statement.returning() || (exact != null && statement.verb() == Verb.PRAGMA));
+            if (!writer.capture().isOn()) return step(statement, values, compiled, answersRows);
+            return writer.capture().around(statement, () -> step(statement, values, compiled, answersRows));
         } finally {
             if (statement.verb().changesSchema() || analyzes) writer.schema().invalidate();
             if (statement.verb().changesSchema() || analyzes) writer.statisticsChanged(analyzes);

@@ -47,6 +47,7 @@ final class Writer implements AutoCloseable {
     private final Counters counters;
     private final SchemaFacts schema;
     private final LocalTables localTables;
+    private final Capture capture;
     private volatile ConnectionState state; // read by any thread; its last id is the one before the first request
     private long fence; // after the last request; that of `state` is the one after the last commit
     private boolean rolledBack; // a whole transaction, by SQLite or by us
@@ -70,6 +71,7 @@ final class Writer implements AutoCloseable {
         schema = new SchemaFacts(statements);
         localTables = new LocalTables(connection, schema);
         indexedTimes = new IndexedTimes(statements, functions.timeFunctions(), schema);
+        capture = new Capture(this);
         connection.onProgress(StepCounter.INTERVAL, () -> stopped || steps.getAsBoolean());
         connection.onRollback(() -> {
             rolledBack = true;
@@ -137,6 +139,10 @@ final class Writer implements AutoCloseable {
 
     SchemaFacts schema() {
         return schema;
+    }
+
+    Capture capture() {
+        return capture;
     }
 
     DamageCheck damage() {
@@ -233,7 +239,8 @@ final class Writer implements AutoCloseable {
         if (setsLike.isPresent() && schema.indexesLike()) return Optional.of(CHANGES_LIKE);
         if (setsLike.isPresent() && connection.extensions().replaceLike())
             return Optional.of(ActiveExtensions.REPLACES_LIKE);
-        return localTables.refusal(statement);
+        var reserved = capture.objection(statement);
+        return reserved.isPresent() ? reserved : localTables.refusal(statement);
     }
 
     /// Whether the text of a statement suggests that it reads `dbstat`, which takes a column of that name for the
@@ -347,6 +354,7 @@ final class Writer implements AutoCloseable {
         connection.run("PRAGMA temp_store = MEMORY");
         connection.run("PRAGMA temp_store = FILE");
         counters.installAgain();
+        capture.installAgain();
         schema.invalidate();
     }
 

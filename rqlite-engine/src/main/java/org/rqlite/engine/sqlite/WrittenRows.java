@@ -57,7 +57,8 @@ final class WrittenRows {
         return List.of(columns);
     }
 
-    private Value value(SqliteStatement statement, int column) {
+    /// A value of the current row.
+    Value value(SqliteStatement statement, int column) {
         size += VALUE_OVERHEAD;
         return switch (statement.columnType(column)) {
             case 1 -> new Value.Int(statement.columnLong(column));

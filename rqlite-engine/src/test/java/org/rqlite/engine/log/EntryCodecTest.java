@@ -71,11 +71,11 @@ class EntryCodecTest {
     @Test
     void s5RecordOfALaterVersionNamesTheVersionNeeded() {
         var bytes = RecordCodec.encode(record());
-        bytes[0] = 6;
+        bytes[0] = 7;
 
         assertThatThrownBy(() -> RecordCodec.decode(bytes))
                 .isInstanceOf(UnknownEntryException.class)
-                .hasMessage("record of version 6 needs a later release, this one knows version 5");
+                .hasMessage("record of version 7 needs a later release, this one knows version 6");
     }
 
     @Test

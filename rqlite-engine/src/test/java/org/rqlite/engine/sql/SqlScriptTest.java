@@ -162,7 +162,7 @@ class SqlScriptTest {
             })
     void findsTraits(String sql, Feature feature) {
         assertThat(only(sql).features())
-                .filteredOn(one -> one != Feature.NAMES_LOCAL_TABLE)
+                .filteredOn(one -> one != Feature.NAMES_LOCAL_TABLE && one != Feature.REPLACES)
                 .containsExactly(feature);
     }
 
