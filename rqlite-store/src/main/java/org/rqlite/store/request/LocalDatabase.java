@@ -71,6 +71,19 @@ public final class LocalDatabase {
         return readsOnly(request) ? read(request, results, cancellation) : log(request, results, cancellation);
     }
 
+    /// Sends one statement of the node's own through the log, as a client's would go.
+    ///
+    /// @throws DatabaseException as for a client
+    public StatementResult runOwn(Request request) {
+        try {
+            return Results.of(commit(request, request.statements(), new Cancellation())
+                            .result())
+                    .getFirst();
+        } catch (OutOfBudgetException _) {
+            return StepBudget.usedUp(false);
+        }
+    }
+
     /// Refuses what may not be run anywhere.
     void check(Request request) {
         engine.gate().check(request);
