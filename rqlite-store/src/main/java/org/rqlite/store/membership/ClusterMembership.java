@@ -23,10 +23,12 @@ import org.rqlite.api.NotLeaderException;
 import org.rqlite.api.metrics.Metrics;
 import org.rqlite.engine.log.ReplicatedRecord;
 import org.rqlite.store.LogEnd;
+import org.rqlite.store.StoreConfig;
 import org.rqlite.store.founding.FoundingMessage;
 import org.rqlite.store.founding.Identity;
 import org.rqlite.store.peer.Answer;
 import org.rqlite.store.peer.Greeting;
+import org.rqlite.store.peer.Heard;
 import org.rqlite.store.peer.PeerClient;
 import org.rqlite.store.peer.PeerException;
 import org.rqlite.store.peer.Question;
@@ -53,6 +55,8 @@ public final class ClusterMembership implements Formation, AutoCloseable {
     private final LeaderWatch watch;
     private final MemberWatch members;
     private final MissingVoters lost;
+    private final Reaper reaper;
+    private final Comeback comeback;
     private final AddressFile addresses;
     private final Greeter greeter;
 
@@ -87,13 +91,15 @@ public final class ClusterMembership implements Formation, AutoCloseable {
         this.wishes = new MemberWishes(self, book, parts.client());
         this.watch = new LeaderWatch(self, book);
         this.members = new MemberWatch(book);
+        this.reaper = new Reaper(parts, changes);
+        this.comeback = new Comeback(parts, this::joinThrough);
         this.addresses = new AddressFile(self.dataFolder());
         this.greeter = new Greeter(
                         self,
                         book,
                         parts.client(),
                         this::knowsLeader,
-                        lost::note,
+                        this::greeted,
                         this::addressesChanged,
                         split(random),
                         parts.halt())
@@ -111,6 +117,7 @@ public final class ClusterMembership implements Formation, AutoCloseable {
     /// @param random for jitter; not used after the start
     /// @param halt is told if a promise cannot be kept
     /// @param metrics of the node
+    /// @param upkeep says when members are reaped
     public record Parts(
             Self self,
             AddressBook book,
@@ -120,7 +127,8 @@ public final class ClusterMembership implements Formation, AutoCloseable {
             PeerClient client,
             RandomGenerator random,
             Halt halt,
-            Metrics metrics) {}
+            Metrics metrics,
+            StoreConfig.Upkeep upkeep) {}
 
     /// Starts: makes up for what a crash interrupted (F6), then greets.
     ///
@@ -222,8 +230,15 @@ public final class ClusterMembership implements Formation, AutoCloseable {
     @Override
     public JoinOutcome join(String address, Duration timeout) {
         greeter.target(address);
+        return joinThrough(address, timeout);
+    }
+
+    private JoinOutcome joinThrough(String address, Duration timeout) {
         var outcome = joining.join(address, timeout);
-        if (outcome instanceof JoinOutcome.Joined) removals.joined();
+        if (outcome instanceof JoinOutcome.Joined) {
+            removals.joined();
+            comeback.joined();
+        }
         return outcome;
     }
 
@@ -262,11 +277,11 @@ public final class ClusterMembership implements Formation, AutoCloseable {
         }
     }
 
-    /// Whether this node was told that it was removed from the cluster.
+    /// What this node was told about its removal from the cluster.
     ///
-    /// @return true until it has joined again
-    public boolean isDismissed() {
-        return removals.isDismissed();
+    /// @return present until it has joined again
+    public Optional<String> dismissal() {
+        return removals.isDismissed() ? Optional.of("this node was removed from the cluster") : comeback.absence();
     }
 
     /// Whom this node waits for while there is no leader.
@@ -323,7 +338,7 @@ public final class ClusterMembership implements Formation, AutoCloseable {
             case Question.Wishes _ -> Optional.of(new Answer.WishesAre(self.wishes()));
             case Question.Notify _ -> Optional.of(announcing.heard(from));
             case Question.Consent consent -> Optional.of(consent(from, consent));
-            case Question.Hello hello -> Optional.of(hello(hello));
+            case Question.Hello hello -> comeback.refusal(from).or(() -> Optional.of(hello(hello)));
             case Question.Found(var message) -> Optional.of(found(from, message));
             case Question.Remove remove -> Optional.of(removals.answer(from, remove));
             case Question.StepDown stepDown -> Optional.of(removals.answer(stepDown));
@@ -332,6 +347,7 @@ public final class ClusterMembership implements Formation, AutoCloseable {
                     Question.Term _,
                     Question.ReadIndex _,
                     Question.Room _,
+                    Question.Changes _,
                     Question.OfVerification _,
                     Question.OfRunning _ -> Optional.empty();
         };
@@ -345,6 +361,7 @@ public final class ClusterMembership implements Formation, AutoCloseable {
         lost.look();
         membership.warnOfForeignKeys(raft);
         membership.tend(raft);
+        reaper.look();
     }
 
     /// Greets no more, takes no more steps of a founding. May be called twice.
@@ -352,6 +369,11 @@ public final class ClusterMembership implements Formation, AutoCloseable {
     public void close() {
         greeter.close();
         founding.close();
+    }
+
+    private void greeted(Heard heard) {
+        lost.note(heard.from());
+        if (!removals.isDismissed()) comeback.heard(heard);
     }
 
     private void addressesChanged() {

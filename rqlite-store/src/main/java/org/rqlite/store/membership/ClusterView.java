@@ -81,7 +81,7 @@ public final class ClusterView implements Cluster {
     @Override
     public Optional<Peer> leader() {
         var id = node.servingLeader();
-        if (id.isEmpty() || !knowsItself() || forming.isDismissed() || isRestoring.getAsBoolean())
+        if (id.isEmpty() || !knowsItself() || forming.dismissal().isPresent() || isRestoring.getAsBoolean())
             return Optional.empty();
         if (id.get().equals(self.id())) return Optional.of(peer(self.member()));
         return records().stream()
@@ -173,9 +173,8 @@ public final class ClusterView implements Cluster {
     }
 
     private Readiness check(boolean sync, Duration timeout) {
-        if (forming.isDismissed()) {
-            return new Readiness.NoLeader(waitingFor("this node was removed from the cluster"));
-        }
+        var dismissal = forming.dismissal();
+        if (dismissal.isPresent()) return new Readiness.NoLeader(waitingFor(dismissal.get()));
         var leader = leader();
         if (leader.isEmpty()) {
             return node.leaderId().isPresent()

@@ -14,7 +14,6 @@ import java.util.random.RandomGenerator;
 import org.rqlite.api.Halt;
 import org.rqlite.store.StoreConfig;
 import org.rqlite.store.peer.Answer;
-import org.rqlite.store.peer.Greeting;
 import org.rqlite.store.peer.Heard;
 import org.rqlite.store.peer.PeerClient;
 import org.rqlite.store.peer.PeerException;
@@ -34,7 +33,7 @@ final class Greeter implements AutoCloseable {
     private final AddressBook book;
     private final PeerClient client;
     private final BooleanSupplier knowsLeader;
-    private final Consumer<Greeting> answered;
+    private final Consumer<Heard> answered;
     private final Runnable addressesChanged;
     private final RandomGenerator random; // by the thread alone
     private final HaltLatch halt;
@@ -51,7 +50,7 @@ final class Greeter implements AutoCloseable {
             AddressBook book,
             PeerClient client,
             BooleanSupplier knowsLeader,
-            Consumer<Greeting> answered,
+            Consumer<Heard> answered,
             Runnable addressesChanged,
             RandomGenerator random,
             Halt halt) {
@@ -135,7 +134,7 @@ final class Greeter implements AutoCloseable {
     }
 
     private void note(String address, Heard heard) {
-        answered.accept(heard.from());
+        answered.accept(heard);
         var changed = book.note(heard.from());
         if (!heard.from().member().raftAddress().equals(address)) misled(address);
         if (heard.answer() instanceof Answer.Known(var known)) {

@@ -122,6 +122,7 @@ final class RemovalAndStepDown {
         if (!raft.isReadyLeader()) return notLeader();
         var id = question.nodeId();
         if (id.equals(self.id())) return new Answer.Refused("the leader does not remove itself, it steps down first");
+        Reaper.forget(raft, id);
         try {
             var member = changes.recorded(id).map(book::current);
             if (member.isEmpty() && !raft.members().contains(id)) {

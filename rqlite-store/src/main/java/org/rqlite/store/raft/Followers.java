@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.store.raft;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
@@ -44,5 +47,11 @@ final class Followers {
                         .thenComparing(
                                 Comparator.comparingLong(Follower::silentMillis).reversed()))
                 .map(Follower::id);
+    }
+
+    static Map<String, Duration> silences(RaftServer.Division division) {
+        var silences = new HashMap<String, Duration>();
+        for (var follower : of(division)) silences.put(follower.id(), Duration.ofMillis(follower.silentMillis()));
+        return silences;
     }
 }

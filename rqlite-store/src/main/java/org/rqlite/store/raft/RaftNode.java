@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -295,6 +296,11 @@ public final class RaftNode implements AutoCloseable {
         return server.group()
                 .map(group -> group.division().getInfo().getCurrentTerm())
                 .orElse(0L);
+    }
+
+    /// How long each follower has not answered this leader, by id; empty on a node that does not lead.
+    public Map<String, Duration> silences() {
+        return server.group().map(group -> Followers.silences(group.division())).orElse(Map.of());
     }
 
     /// Whether this node was a member and is none any more, as far as it knows: then nobody tells it anything.
