@@ -1,11 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.store.peer;
 
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.UnaryOperator;
+import org.apache.ratis.thirdparty.io.grpc.Attributes;
 import org.apache.ratis.thirdparty.io.grpc.ConnectivityState;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
@@ -26,6 +32,8 @@ final class Channels implements AutoCloseable {
     private final PeerSecurity security;
     private final ReentrantLock lock = new ReentrantLock();
     private final Map<String, Open> open = new LinkedHashMap<>(16, 0.75f, true); // guarded by lock
+    private final AtomicLong disconnects = new AtomicLong();
+    private volatile Optional<InetAddress> source = Optional.empty();
     private boolean closed; // guarded by lock
 
     private record Open(ManagedChannel channel, long since, long lookedUp) {}
@@ -63,12 +71,23 @@ final class Channels implements AutoCloseable {
         }
     }
 
+    /// Makes further connections from this local address.
+    void dialFrom(Optional<InetAddress> address) {
+        source = address;
+    }
+
+    long disconnects() {
+        return disconnects.get();
+    }
+
     /// Gives a connection up; what is under way on it ends by itself.
     void disconnect(String address) {
         lock.lock();
         try {
             var known = open.remove(address);
-            if (known != null) known.channel().shutdown();
+            if (known == null) return;
+            disconnects.incrementAndGet();
+            known.channel().shutdown();
         } finally {
             lock.unlock();
         }
@@ -99,6 +118,12 @@ final class Channels implements AutoCloseable {
         var builder =
                 NettyChannelBuilder.forTarget(AddressResolver.target(address)).usePlaintext();
         security.dialing().ifPresent(tls -> builder.useTransportSecurity().sslContext(new TlsDialing(tls)));
+        source.ifPresent(local -> builder.localSocketPicker(new NettyChannelBuilder.LocalSocketPicker() {
+            @Override
+            public SocketAddress createSocketAddress(SocketAddress remote, Attributes attributes) {
+                return new InetSocketAddress(local, 0);
+            }
+        }));
         return builder.directExecutor() // our listeners only pass on
                 .defaultLoadBalancingPolicy(PickFirst.POLICY)
                 .disableRetry() // a write goes out once (S9)

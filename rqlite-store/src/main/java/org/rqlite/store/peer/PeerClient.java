@@ -28,6 +28,7 @@ import org.rqlite.engine.log.EntryFormatException;
 import org.rqlite.security.Caller;
 import org.rqlite.security.Credentials;
 import org.rqlite.security.PeerSecurity;
+import org.rqlite.store.StoreConfig;
 import org.rqlite.store.peer.PeerException.Kind;
 
 /// Calls other nodes at their node-to-node ports. Any thread; connections are kept and made anew as needed.
@@ -58,6 +59,17 @@ public final class PeerClient implements AutoCloseable {
     public static PeerClient open(
             Supplier<Greeting> self, PeerLimits limits, UnaryOperator<String> route, PeerSecurity security) {
         return new PeerClient(self, limits, route, security);
+    }
+
+    /// Has this client connect from one local address. To be called before its first call.
+    public PeerClient with(StoreConfig.Transport transport) {
+        channels.dialFrom(transport.source());
+        return this;
+    }
+
+    /// How many connections [#disconnect] has given up.
+    public long disconnects() {
+        return channels.disconnects();
     }
 
     /// Asks a node, blocking until it has answered.

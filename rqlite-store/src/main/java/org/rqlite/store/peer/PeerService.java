@@ -17,6 +17,7 @@ import org.rqlite.api.DatabaseException;
 import org.rqlite.engine.sqlite.Cancellation;
 import org.rqlite.security.Caller;
 import org.rqlite.security.PeerSecurity;
+import org.rqlite.store.StoreConfig;
 import org.rqlite.store.tls.TlsPort;
 
 /// The service that a node offers to other nodes, on the gRPC server that Ratis runs (A9).
@@ -31,6 +32,7 @@ public final class PeerService implements AutoCloseable {
     private final Allowance allowance;
     private final CallThreads threads = new CallThreads();
     private final PeerSecurity security;
+    private volatile boolean compressesSnapshots;
 
     private PeerService(PeerHandler handler, PeerLimits limits, PeerSecurity security) {
         this.security = security;
@@ -47,6 +49,12 @@ public final class PeerService implements AutoCloseable {
     /// @return not yet served
     public static PeerService of(PeerHandler handler, PeerLimits limits, PeerSecurity security) {
         return new PeerService(handler, limits, security);
+    }
+
+    /// Has snapshots sent with gRPC's gzip, which nodes of every release read, if the settings say so.
+    public PeerService with(StoreConfig.Transport transport) {
+        compressesSnapshots = transport.compressesSnapshots();
+        return this;
     }
 
     /// Adds the service and its limits to a server that is being built. Once.
@@ -119,6 +127,7 @@ public final class PeerService implements AutoCloseable {
     }
 
     private ServerCall.Listener<byte[]> pull(ServerCall<byte[], byte[]> call, Metadata headers) {
+        if (compressesSnapshots) call.setCompression("gzip");
         return admit(call, headers, limits.forwardTimeMax(), PeerLimits.MESSAGE_BYTES_MAX, (from, message, out) -> {
             var refusal = CallCheck.otherCluster(from, handler.greeting());
             if (refusal.isPresent()) return refusal;

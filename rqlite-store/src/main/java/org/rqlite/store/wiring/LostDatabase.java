@@ -65,7 +65,8 @@ final class LostDatabase {
                         + String.join(",", addresses) + ": " + lost.message());
         around.opening().accept(lost.message() + ": fetching a copy from another member");
         var failures = new TreeMap<String, String>();
-        try (var client = PeerClient.open(self::greeting, PeerLimits.DEFAULT, around.route(), around.security())) {
+        try (var client = PeerClient.open(self::greeting, PeerLimits.DEFAULT, around.route(), around.security())
+                .with(config.transport())) {
             var pull = new SnapshotPull(client, _ -> Optional.empty(), self::cluster, folder);
             var end = System.nanoTime() + PATIENCE.toNanos();
             do {
