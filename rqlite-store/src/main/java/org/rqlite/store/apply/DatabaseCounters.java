@@ -30,6 +30,7 @@ public final class DatabaseCounters {
     private final Counter missedUserSnapshots;
     private final Counter restores;
     private final Counter keptFiles;
+    private final Counter fetchedFiles;
     private final Counter backups;
     private final Counter loads;
     private final Counter refusedLoads;
@@ -70,6 +71,9 @@ public final class DatabaseCounters {
         keptFiles = metrics.counter(
                 Metric.of("rqlite_kept_databases_total", "Starts that went on from this node's own database file.")
                         .inRqlite("store.num_restores_start_skipped"));
+        fetchedFiles = metrics.counter(
+                Metric.of("rqlite_fetched_databases_total", "Starts that fetched the database from another member.")
+                        .inRqlite("store.num_restores_start"));
         backups =
                 metrics.counter(Metric.of("rqlite_backups_total", "Backups of this node's database handed over whole.")
                         .inRqlite("store.num_backups"));
@@ -135,9 +139,9 @@ public final class DatabaseCounters {
         restores.increment();
     }
 
-    /// The node has started with a snapshot, which is its own file: nothing had to be put in its place.
-    public void keptFile() {
-        keptFiles.increment();
+    /// The node has started with a snapshot, which is its own file unless it was fetched from another member.
+    public void started(boolean fetched) {
+        (fetched ? fetchedFiles : keptFiles).increment();
     }
 
     void loaded(boolean taken, long nanos) {

@@ -28,6 +28,7 @@ public final class DatabaseFolder {
     private final OutsideReaders outsiders;
     private volatile MainFileReader reader; // of the main file that SQLite has open, or will have
     private MainFile main;
+    private boolean fetched;
     private Optional<MainFileCheck> check = Optional.empty();
 
     private DatabaseFolder(Path folder, FaultPoints faults) {
@@ -357,6 +358,12 @@ public final class DatabaseFolder {
         differing.setAside(databaseFile());
         install(at, record, sum);
         differing.settled();
+        fetched = true;
+    }
+
+    /// Whether [#installLost] has given this folder its database since it was opened.
+    public boolean wasFetched() {
+        return fetched;
     }
 
     /// Ends what runs in the background, and lets the main file go. Only once the engine has closed it.

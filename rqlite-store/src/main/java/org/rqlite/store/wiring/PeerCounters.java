@@ -5,6 +5,7 @@ import org.rqlite.api.Request;
 import org.rqlite.api.metrics.Counter;
 import org.rqlite.api.metrics.Metric;
 import org.rqlite.api.metrics.Metrics;
+import org.rqlite.store.peer.PeerClient;
 import org.rqlite.store.peer.Question;
 
 /// Counts what other nodes ask this one. Any thread.
@@ -79,6 +80,7 @@ final class PeerCounters {
             case Question.Consent _ -> consents;
             case Question.Term _ -> terms;
             case Question.ReadIndex _ -> readIndexes;
+            case Question.Changes _ -> snapshots;
             case Question.Room _ -> rooms;
             case Question.OfVerification _ -> verifications;
             case Question.OfRunning _ -> running;
@@ -96,5 +98,15 @@ final class PeerCounters {
 
     void askedForBackup() {
         backups.increment();
+    }
+
+    /// Adds what this node's own calls count.
+    static void show(Metrics metrics, PeerClient client) {
+        metrics.total(
+                Metric.of(
+                                "rqlite_peer_reconnects_total",
+                                "Connections to other nodes that were given up to force a new one.")
+                        .inRqlite("cluster.num_client_force_new_conn"),
+                client::disconnects);
     }
 }
