@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.store;
 
+import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -20,6 +21,9 @@ import java.util.Optional;
 /// @param verifyInterval between two comparisons of all members' databases while this node leads; zero for none
 /// @param slowThreshold a request that takes longer is logged; zero for none
 /// @param transactions how long their clients may be silent
+/// @param capture which changes are captured and kept
+/// @param upkeep what the cluster does by itself
+/// @param transport how it talks to other nodes
 /// @param host the process in which the node runs
 public record StoreConfig(
         Path dataFolder,
@@ -34,6 +38,9 @@ public record StoreConfig(
         Duration verifyInterval,
         Duration slowThreshold,
         Transactions transactions,
+        Capture capture,
+        Upkeep upkeep,
+        Transport transport,
         Host host) {
     private static final Duration VERIFY_INTERVAL = Duration.ofDays(1);
     private static final Duration SLOW_THRESHOLD = Duration.ofSeconds(1);
@@ -65,6 +72,9 @@ public record StoreConfig(
                 VERIFY_INTERVAL,
                 SLOW_THRESHOLD,
                 Transactions.DEFAULT,
+                Capture.DEFAULT,
+                Upkeep.DEFAULT,
+                Transport.DEFAULT,
                 Host.ownProcess());
     }
 
@@ -86,6 +96,9 @@ public record StoreConfig(
                 verifyInterval,
                 slowThreshold,
                 transactions,
+                capture,
+                upkeep,
+                transport,
                 host);
     }
 
@@ -107,6 +120,9 @@ public record StoreConfig(
                 verifyInterval,
                 slowThreshold,
                 transactions,
+                capture,
+                upkeep,
+                transport,
                 other);
     }
 
@@ -363,6 +379,49 @@ public record StoreConfig(
             positive("tx-hold", hold);
             positive("tx-idle", idle);
         }
+    }
+
+    /// Which changes are captured and kept.
+    ///
+    /// @param wish what this node asks of the cluster
+    /// @param bytesMax the size of this node's change files, at least 1 MB
+    public record Capture(CaptureWish wish, long bytesMax) {
+        /// No wish, and 1 GB for those of other members.
+        public static final Capture DEFAULT = new Capture(CaptureWish.NONE, 1L << 30);
+
+        /// Checks the bound.
+        public Capture {
+            if (bytesMax < 1 << 20)
+                throw new IllegalArgumentException("changes-max-size must be at least 1048576: " + bytesMax);
+        }
+    }
+
+    /// What the cluster does by itself while this node leads. A duration of zero means never.
+    ///
+    /// @param vacuumInterval between two runs of `VACUUM`
+    /// @param optimizeInterval between two runs of `PRAGMA optimize`
+    /// @param voterSilence after which a voter is reaped
+    /// @param learnerSilence after which a learner is reaped
+    /// @param stopsWhenRemoved whether this node's owner stops it once it is removed, so that it does not join
+    ///     again after it was reaped
+    public record Upkeep(
+            Duration vacuumInterval,
+            Duration optimizeInterval,
+            Duration voterSilence,
+            Duration learnerSilence,
+            boolean stopsWhenRemoved) {
+        /// `PRAGMA optimize` once a day, and nothing else.
+        public static final Upkeep DEFAULT =
+                new Upkeep(Duration.ZERO, Duration.ofDays(1), Duration.ZERO, Duration.ZERO, false);
+    }
+
+    /// How the node talks to other nodes.
+    ///
+    /// @param compressesSnapshots whether it compresses the snapshots that it sends
+    /// @param source the local address from which it joins and asks other nodes; empty for the system's choice
+    public record Transport(boolean compressesSnapshots, Optional<InetAddress> source) {
+        /// No compression, and any local address.
+        public static final Transport DEFAULT = new Transport(false, Optional.empty());
     }
 
     private static void positive(String name, Duration value) {

@@ -14,6 +14,7 @@ final class TestConfig {
     private StoreConfig.Snapshots snapshots = StoreConfig.Snapshots.DEFAULT;
     private StoreConfig.Sqlite sqlite = StoreConfig.Sqlite.DEFAULT;
     private StoreConfig.Transactions transactions = StoreConfig.Transactions.DEFAULT;
+
     private StoreConfig.Host host = StoreConfig.Host.ownProcess();
     private boolean foreignKeys;
 
@@ -86,6 +87,9 @@ final class TestConfig {
                 defaults.verifyInterval(),
                 defaults.slowThreshold(),
                 transactions,
+                StoreConfig.Capture.DEFAULT,
+                StoreConfig.Upkeep.DEFAULT,
+                StoreConfig.Transport.DEFAULT,
                 host);
     }
 }

@@ -28,6 +28,7 @@ class FrozenFolderIT {
                 "format-3/one-killed",
                 "format-4/one-killed",
                 "format-4/transactions",
+                "format-4/changes",
             })
     void foldersOfEarlierBuildsOpenWhole(String name) {
         try (var cluster = FrozenCluster.thaw(name)) {
@@ -43,6 +44,17 @@ class FrozenFolderIT {
                         .as(name + " " + node)
                         .isEmpty();
             }
+        }
+    }
+
+    @Test
+    void c3ChangesBeforeAndBehindTheSnapshotAreDelivered() {
+        try (var cluster = FrozenCluster.thaw("format-4/changes", "-cdc-config=stdout")) {
+            var node = cluster.nodes().getFirst().start().awaitLog("\"after\":{\"id\":51,\"name\":\"p7\"}");
+
+            assertThat(node.log())
+                    .contains("\"before\":{\"k\":1.5,\"v\":\"/w==\"},\"after\":{\"k\":1.5,\"v\":null}")
+                    .doesNotContain("dropped");
         }
     }
 

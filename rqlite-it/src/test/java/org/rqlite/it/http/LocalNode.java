@@ -86,6 +86,9 @@ final class LocalNode implements AutoCloseable {
                 plain.verifyInterval(),
                 plain.slowThreshold(),
                 plain.transactions(),
+                plain.capture(),
+                plain.upkeep(),
+                plain.transport(),
                 StoreConfig.Host.ownProcess());
         var metrics = new Metrics();
         var variables = new TreeMap<String, DiagnosticSource>(

@@ -17,7 +17,7 @@ class RulesPageTest {
     private static final String PAGE = TREE.getOrDefault("docs/rules.md", "");
     private static final Pattern ROW = Pattern.compile("(?m)^\\| ([A-Z]\\d+) \\|.*\\| ([^|]+) \\|$");
     private static final Pattern COMMENT = Pattern.compile("//.*");
-    private static final Pattern NUMBER = Pattern.compile("\\b[AEFIKRST]\\d{1,2}\\b");
+    private static final Pattern NUMBER = Pattern.compile("\\b[ACEFIKRST]\\d{1,2}\\b");
     private static final Pattern TEST = Pattern.compile("`(\\w+)`");
 
     @Test

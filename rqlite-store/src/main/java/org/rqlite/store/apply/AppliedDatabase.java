@@ -13,6 +13,8 @@ import org.rqlite.engine.log.Position;
 import org.rqlite.engine.log.RequestResult;
 import org.rqlite.engine.log.TermIndex;
 import org.rqlite.engine.sqlite.Applying;
+import org.rqlite.engine.sqlite.CaptureRules;
+import org.rqlite.engine.sqlite.ChangeSink;
 
 /// The database as the log drives it. One thread at a time, unless a method says otherwise.
 public interface AppliedDatabase {
@@ -34,6 +36,9 @@ public interface AppliedDatabase {
     ///
     /// @param level of the cluster (S5); never lower than before
     void raise(int level);
+
+    /// Captures the changes of the requests that follow (C1).
+    default void capture(CaptureRules rules, ChangeSink sink) {}
 
     /// The replicated settings of the writer's connection.
     ///

@@ -13,6 +13,8 @@ import org.rqlite.engine.log.Position;
 import org.rqlite.engine.log.RequestResult;
 import org.rqlite.engine.log.TermIndex;
 import org.rqlite.engine.sqlite.Applying;
+import org.rqlite.engine.sqlite.CaptureRules;
+import org.rqlite.engine.sqlite.ChangeSink;
 
 /// A database whose work is counted and timed.
 ///
@@ -40,6 +42,11 @@ public record CountedDatabase(AppliedDatabase database, DatabaseCounters counter
     @Override
     public void raise(int level) {
         database.raise(level);
+    }
+
+    @Override
+    public void capture(CaptureRules rules, ChangeSink sink) {
+        database.capture(rules, sink);
     }
 
     @Override

@@ -22,6 +22,7 @@ import org.rqlite.engine.log.ReplicatedRecord;
 import org.rqlite.engine.log.RequestResult;
 import org.rqlite.engine.log.TermIndex;
 import org.rqlite.store.LogPosition;
+import org.rqlite.store.change.CaptureState;
 
 /// Turns committed entries into changes of the database and of the replicated record: the state machine proper.
 ///
@@ -35,6 +36,7 @@ public final class EntryApplier {
     private final BatchResults results;
     private final InstantSource clock;
     private final AppliedState state;
+    private final ChangeRecorder changes;
     private final Function<RequestGroup, List<RequestResult>> runner;
     private volatile @Nullable RequestGroup current; // null between two calls of `apply`
     private Optional<ApplyPosition> failedAt = Optional.empty();
@@ -67,6 +69,7 @@ public final class EntryApplier {
         this.results = results;
         this.clock = clock;
         this.state = state;
+        this.changes = new ChangeRecorder(database, state);
         this.clean = state.get().at();
         this.told = clean;
     }
@@ -108,6 +111,7 @@ public final class EntryApplier {
                 ? all
                 : all.stream().filter(item -> item.at().index() > from).toList();
         if (items.isEmpty()) return;
+        state.boundary().acquireUninterruptibly();
         try {
             applyNew(items);
         } catch (IOException | RuntimeException | Error e) {
@@ -115,6 +119,7 @@ public final class EntryApplier {
             throw e;
         } finally {
             current = null;
+            state.boundary().release();
         }
     }
 
@@ -128,14 +133,16 @@ public final class EntryApplier {
         }
         group.run();
         if (group.clean.isPresent()) clean = group.clean.get();
-        state.publish(new Applied(items.getLast().at(), group.record, clock.instant()));
+        var next = new Applied(items.getLast().at(), group.record, clock.instant());
+        changes.publish(next);
+        state.publish(next);
         handOut(items, ends, group.outcomes);
     }
 
     private List<RequestResult> run(RequestGroup group) {
         var reading = current;
         current = group;
-        var done = runner.apply(group);
+        var done = changes.run(group, runner);
         current = reading;
         if (done.size() != group.requests().size()) {
             throw new IllegalStateException(
@@ -172,6 +179,7 @@ public final class EntryApplier {
 
         void run() {
             if (requests.isEmpty()) return;
+            record.ifPresent(changes::follow);
             var all = new RequestGroup(positions.getFirst().index(), requests, positions);
             var done = state.keys().run(all, EntryApplier.this::run);
             outcomes.addAll(done);
@@ -204,6 +212,7 @@ public final class EntryApplier {
         }
         // within an upload the earlier pieces are in the log alone (S8)
         if (now.record().isEmpty() || now.record().get().upload().isPresent()) return OptionalLong.empty();
+        changes.force(now.at(), now.record().get());
         if (!database.snapshot(withKeys(now.at(), now.record().get()))) return OptionalLong.empty();
         clean = now.at();
         told = clean;
@@ -226,11 +235,17 @@ public final class EntryApplier {
     void replace() throws IOException {
         var open = applied().record().flatMap(record -> record.upload());
         if (open.isPresent()) uploads.delete(open.get().id()); // no snapshot is taken within an upload
-        var installed = database.replace();
-        state.keys().restore(installed.keys());
-        clean = installed.at();
-        told = clean;
-        state.publish(new Applied(installed.at(), installed.record(), clock.instant()));
+        state.boundary().acquireUninterruptibly();
+        try {
+            var installed = database.replace();
+            state.keys().restore(installed.keys());
+            clean = installed.at();
+            told = clean;
+            changes.skipTo(installed);
+            state.publish(new Applied(installed.at(), installed.record(), clock.instant()));
+        } finally {
+            state.boundary().release();
+        }
     }
 
     /// Reads one entry into the group.
@@ -267,9 +282,18 @@ public final class EntryApplier {
                 group.record = Optional.of(
                         withFence(group.founded(), database.connectionState().fence()));
             }
+            case Entry.SectionSet set when set.name().equals(CaptureState.WISHES) -> capture(item.at(), set, group);
             case Entry.RecordChange change ->
                 group.record = Optional.of(group.founded().after(change));
         }
+    }
+
+    private void capture(TermIndex at, Entry.SectionSet set, Group group) {
+        group.run(); // by the wishes before it
+        write(List.of()); // moves the fence, because a transaction may have been drafted with other triggers (T1)
+        var before = withFence(group.founded(), database.connectionState().fence());
+        group.record = Optional.of(before.withSections(
+                CaptureState.begun(before.sections(), before.after(set).sections(), at.index() + 1)));
     }
 
     private void load(TermIndex at, Entry.Load load, Group group) throws IOException {
@@ -288,8 +312,10 @@ public final class EntryApplier {
         }
         var done = new RequestResult.Answered(List.of());
         claim.ifPresent(own -> own.ended(done)); // the snapshot that the load makes has its slot
-        var loaded =
-                withFence(with(fresh(record), Optional.empty()), load.upload().getMostSignificantBits());
+        var loaded = withFence(
+                        with(fresh(record), Optional.empty()), load.upload().getMostSignificantBits())
+                .withSections(CaptureState.loaded(record.sections(), at.index() + 1));
+        changes.force(at, record);
         var fault = database.load(uploads.file(load.upload()), load, withKeys(at, loaded));
         uploads.delete(load.upload());
         if (fault.isPresent()) {
@@ -380,11 +406,14 @@ public final class EntryApplier {
     /// The log alone decides the setting, never this node's flag (S4).
     private void setForeignKeys(boolean on) {
         if (database.connectionState().foreignKeys() == on) return;
-        var pragma = List.of(Statement.of("PRAGMA foreign_keys = " + (on ? "ON" : "OFF")));
-        var _ = database.apply(List.of(
-                new LoggedRequest(Request.Kind.EXECUTE, pragma, false, 0, 0, Long.MAX_VALUE, Optional.empty())));
+        write(List.of(Statement.of("PRAGMA foreign_keys = " + (on ? "ON" : "OFF"))));
         if (database.connectionState().foreignKeys() != on)
             throw new IllegalStateException("foreign keys cannot be switched to " + on);
+    }
+
+    private void write(List<Statement> own) {
+        var _ = database.apply(
+                List.of(new LoggedRequest(Request.Kind.EXECUTE, own, false, 0, 0, Long.MAX_VALUE, Optional.empty())));
     }
 
     private static ReplicatedRecord founded(Optional<ReplicatedRecord> record) {

@@ -17,6 +17,8 @@ import org.rqlite.engine.log.RequestResult;
 import org.rqlite.engine.log.TermIndex;
 import org.rqlite.engine.sqlite.Applying;
 import org.rqlite.engine.sqlite.BrokenDatabaseException;
+import org.rqlite.engine.sqlite.CaptureRules;
+import org.rqlite.engine.sqlite.ChangeSink;
 import org.rqlite.engine.sqlite.Checkpoint;
 import org.rqlite.engine.sqlite.DamageCheck;
 import org.rqlite.engine.sqlite.EngineConfig;
@@ -91,6 +93,11 @@ public final class SqliteDatabase implements AppliedDatabase {
     @Override
     public void raise(int level) {
         engine.raise(level);
+    }
+
+    @Override
+    public void capture(CaptureRules rules, ChangeSink sink) {
+        engine.capture(rules, sink);
     }
 
     @Override

@@ -44,10 +44,10 @@ public final class BackupForwarding implements Backups {
             return;
         }
         var begun = new AtomicBoolean(); // what was handed over cannot be taken back
-        BackupSink watched = (bytes, offset, length) -> {
+        var watched = sink.behind((bytes, offset, length) -> {
             begun.set(true);
             sink.piece(bytes, offset, length);
-        };
+        });
         var _ = search.run(
                 backup.timeout(),
                 begun::get,

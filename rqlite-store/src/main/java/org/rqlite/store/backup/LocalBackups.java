@@ -35,6 +35,7 @@ import org.rqlite.store.disk.HeldSnapshot;
 import org.rqlite.store.disk.PassingSum;
 import org.rqlite.store.raft.RaftNode;
 import org.rqlite.store.read.ReadLevels;
+import org.rqlite.store.request.PositionedReads;
 import org.rqlite.store.room.BackupRoom;
 
 /// Copies this node's own database. A database file is the main file after a snapshot, held while it is handed over
@@ -48,6 +49,7 @@ public final class LocalBackups implements Backups {
 
     private final RaftNode node;
     private final SqliteEngine engine;
+    private final PositionedReads positioned;
     private final DatabaseFolder folder;
     private final ReadLevels levels;
     private final Path data;
@@ -61,7 +63,7 @@ public final class LocalBackups implements Backups {
     /// @param data the data folder
     public LocalBackups(
             RaftNode node,
-            SqliteEngine engine,
+            PositionedReads positioned,
             DatabaseFolder folder,
             ReadLevels levels,
             Path data,
@@ -69,7 +71,8 @@ public final class LocalBackups implements Backups {
             InstantSource clock,
             DatabaseCounters counters) {
         this.node = node;
-        this.engine = engine;
+        this.engine = positioned.engine();
+        this.positioned = positioned;
         this.folder = folder;
         this.levels = levels;
         this.data = data;
@@ -98,7 +101,7 @@ public final class LocalBackups implements Backups {
                     copy(backup, watched, whole.engine(), whole::held);
                 }
             } else {
-                copy(backup, new YieldingSink(sink), engine, () -> current(backup.timeout()));
+                copy(backup, sink.behind(new YieldingSink(sink)), engine, () -> current(backup.timeout()));
             }
             last = Optional.of(clock.instant());
             counters.backedUp();
@@ -145,7 +148,10 @@ public final class LocalBackups implements Backups {
         switch (backup.form()) {
             case WAL_FILE, ROLLBACK_FILE -> mainFile(backup, sink, main);
             case VACUUMED_FILE -> vacuumed(sink, from);
-            case SQL_TEXT -> from.dump(Set.copyOf(backup.tables()), sink);
+            case SQL_TEXT -> {
+                if (from.equals(engine)) positioned.dump(Set.copyOf(backup.tables()), sink);
+                else from.dump(Set.copyOf(backup.tables()), sink);
+            }
         }
     }
 
@@ -160,6 +166,7 @@ public final class LocalBackups implements Backups {
 
     private void mainFile(Backup backup, BackupSink sink, Holding main) throws IOException {
         try (var held = main.take()) {
+            PositionedReads.position(held).ifPresent(sink::position);
             var piece = ByteBuffer.allocate(PIECE_BYTES);
             var sum = new PassingSum();
             for (var at = 0L; at < held.bytes(); at += piece.limit()) {

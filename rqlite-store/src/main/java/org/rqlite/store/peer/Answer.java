@@ -3,6 +3,7 @@ package org.rqlite.store.peer;
 
 import java.util.List;
 import java.util.Optional;
+import org.rqlite.api.Bytes;
 import org.rqlite.api.RunningRequests;
 import org.rqlite.api.Verification;
 import org.rqlite.engine.log.ReplicatedRecord.Member;
@@ -67,6 +68,14 @@ public sealed interface Answer {
     ///
     /// @param wishes by the name of the section that each concerns
     record WishesAre(Sections wishes) implements Answer {}
+
+    /// A piece of a change file.
+    ///
+    /// @param after the index before the entries that the file covers
+    /// @param through the index of the last of them
+    /// @param size of the file up to that entry
+    /// @param piece its bytes from the offset that was asked for
+    record ChangesAre(long after, long through, long size, Bytes piece) implements Answer {}
 
     /// The node's log.
     ///

@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 import org.rqlite.api.BackupSink;
 import org.rqlite.api.DatabaseException;
+import org.rqlite.api.FeedPosition;
 import org.rqlite.engine.log.ByteReader;
 import org.rqlite.engine.log.EntryFormatException;
 
@@ -34,11 +35,12 @@ final class BackupAssembly {
         var tag = in.get();
         switch (tag) {
             case BackupPieces.END -> check(in.getVar(), in.getInt());
+            case BackupPieces.POSITION -> sink.position(new FeedPosition(in.getText(), in.getVar()));
             case BackupPieces.FAULT -> throw FaultCodec.get(in);
             default -> throw new EntryFormatException("no kind of backup message: " + tag);
         }
         in.end();
-        return true;
+        return tag == BackupPieces.END;
     }
 
     private void check(long sent, int sum) {

@@ -5,6 +5,7 @@ import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 import org.rqlite.api.BackupSink;
 import org.rqlite.api.DatabaseException;
+import org.rqlite.api.FeedPosition;
 import org.rqlite.engine.log.ByteWriter;
 
 /// Sends a backup to another node: pieces, then the end with size and sum, or a fault. One thread at a time.
@@ -12,6 +13,7 @@ final class BackupPieces implements BackupSink {
     static final int PIECE = 1;
     static final int END = 2;
     static final int FAULT = 3;
+    static final int POSITION = 4; // only in a cluster with a feed, all of whose nodes know it
 
     private final Consumer<byte[]> outlet;
     private final CRC32C crc = new CRC32C();
@@ -30,6 +32,15 @@ final class BackupPieces implements BackupSink {
         crc.update(bytes, offset, length);
         size += length;
         outlet.accept(message);
+    }
+
+    @Override
+    public void position(FeedPosition position) {
+        var out = new ByteWriter(32);
+        out.put(POSITION);
+        out.putText(position.cluster());
+        out.putVar(position.index());
+        outlet.accept(out.toArray());
     }
 
     /// It is whole.

@@ -44,6 +44,7 @@ final class MessageCodec {
     private static final int LOG = 19;
     private static final int CANCEL_OWN = 20;
     private static final int WISHES = 21;
+    private static final int CHANGES = 22;
 
     // answers
     private static final int META_IS = 1;
@@ -61,6 +62,7 @@ final class MessageCodec {
     private static final int CANCELLED = 13;
     private static final int LOG_IS = 14;
     private static final int WISHES_ARE = 15;
+    private static final int CHANGES_ARE = 16;
 
     private MessageCodec() {}
 
@@ -74,6 +76,11 @@ final class MessageCodec {
             case Question.ReadIndex(var cluster) -> message(READ_INDEX, out -> out.putUuid(cluster));
             case Question.Log _ -> message(LOG, _ -> {});
             case Question.Wishes _ -> message(WISHES, _ -> {});
+            case Question.Changes(var after, var offset) ->
+                message(CHANGES, out -> {
+                    out.putSigned(after);
+                    out.putSigned(offset);
+                });
             case Question.Room _ -> message(ROOM, _ -> {});
             case Question.Verify(var anew) -> message(VERIFY, out -> out.putFlag(anew));
             case Question.Piece(var index) -> message(PIECE, out -> out.putSigned(index));
@@ -124,6 +131,7 @@ final class MessageCodec {
             case CANCEL -> new Question.Cancel(in.getText());
             case LOG -> new Question.Log();
             case WISHES -> new Question.Wishes();
+            case CHANGES -> new Question.Changes(in.getSigned(), in.getSigned());
             case ROOM -> new Question.Room();
             case VERIFY -> new Question.Verify(in.getFlag());
             case PIECE -> new Question.Piece(in.getSigned());
@@ -136,14 +144,7 @@ final class MessageCodec {
 
     static byte[] encode(Answer answer) {
         return switch (answer) {
-            case Answer.Meta meta ->
-                message(META_IS, out -> {
-                    putLeader(out, meta.leader());
-                    out.putSigned(meta.commitIndex());
-                    out.putSigned(meta.appliedIndex());
-                    out.putSigned(meta.term());
-                    out.putText(meta.version());
-                });
+            case Answer.Meta meta -> message(META_IS, out -> putMeta(out, meta));
             case Answer.Done _ -> message(DONE, _ -> {});
             case Answer.NotLeader(var leader) -> message(NOT_LEADER, out -> putLeader(out, leader));
             case Answer.Refused(var reason) -> message(REFUSED, out -> out.putText(reason));
@@ -166,6 +167,7 @@ final class MessageCodec {
                     out.putSigned(reserve);
                 });
             case Answer.WishesAre(var wishes) -> message(WISHES_ARE, wishes::put);
+            case Answer.ChangesAre changes -> message(CHANGES_ARE, out -> putChanges(out, changes));
             case Answer.PieceIs(var piece) -> message(PIECE_IS, out -> VerificationCodec.put(out, piece));
             case Answer.Verified(var report) -> message(VERIFIED, out -> VerificationCodec.put(out, report));
             case Answer.Running(var listing) -> message(RUNNING_ARE, out -> ListingCodec.put(out, listing));
@@ -196,6 +198,8 @@ final class MessageCodec {
             case READ_INDEX_IS -> new Answer.ReadIndexIs(in.getSigned());
             case LOG_IS -> new Answer.LogIs(getLogEnd(in), getLogEnd(in), in.getFlag());
             case WISHES_ARE -> new Answer.WishesAre(Sections.get(in));
+            case CHANGES_ARE ->
+                new Answer.ChangesAre(in.getSigned(), in.getSigned(), in.getSigned(), Bytes.copyOf(in.getRun()));
             case ROOM_IS -> new Answer.RoomIs(in.getSigned(), in.getSigned());
             case PIECE_IS -> new Answer.PieceIs(VerificationCodec.getPiece(in));
             case VERIFIED -> new Answer.Verified(VerificationCodec.getReport(in));
@@ -214,6 +218,21 @@ final class MessageCodec {
         out.put(kind);
         fields.accept(out);
         return out.toArray();
+    }
+
+    private static void putMeta(ByteWriter out, Answer.Meta meta) {
+        putLeader(out, meta.leader());
+        out.putSigned(meta.commitIndex());
+        out.putSigned(meta.appliedIndex());
+        out.putSigned(meta.term());
+        out.putText(meta.version());
+    }
+
+    private static void putChanges(ByteWriter out, Answer.ChangesAre changes) {
+        out.putSigned(changes.after());
+        out.putSigned(changes.through());
+        out.putSigned(changes.size());
+        out.putRun(changes.piece().toArray());
     }
 
     private static void putLeader(ByteWriter out, Optional<Member> leader) {

@@ -59,6 +59,13 @@ public sealed interface Question {
     /// What do your flags ask of the record? Answered by [Answer.WishesAre]. Known from feature level 4.
     record Wishes() implements Question {}
 
+    /// Send me a piece of your first change file that has an entry after an index. Answered by
+    /// [Answer.ChangesAre], or by [Answer.Done] if there is none. Known from feature level 4.
+    ///
+    /// @param after counted from 1
+    /// @param offset of the piece in the file
+    record Changes(long after, long offset) implements Question {}
+
     /// What concerns the comparison of databases.
     sealed interface OfVerification extends Question {}
 

@@ -2,6 +2,7 @@
 package org.rqlite.store.read;
 
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 import org.rqlite.api.ConsistencyLevel;
 import org.rqlite.api.DatabaseException;
 import org.rqlite.api.LeaderNotFoundException;
@@ -19,6 +20,7 @@ public final class ReadLevels {
     private final String self;
     private final Leadership leadership;
     private final LinearizableRead linearizable;
+    private volatile BooleanSupplier held = () -> false;
     private volatile boolean restoring; // once false, for good
     private volatile boolean settling;
 
@@ -81,7 +83,7 @@ public final class ReadLevels {
         switch (leadership.role()) {
             case READY -> {
                 if (restoring) throw new NotReadyException(); // the restore would replace a write (S15)
-                if (settling) throw new NotReadyException();
+                if (settling || held.getAsBoolean()) throw new NotReadyException();
             }
             case LEADING -> throw new NotReadyException();
             case FOLLOWING ->
@@ -90,6 +92,11 @@ public final class ReadLevels {
                         .<DatabaseException>map(NotLeaderException::new)
                         .orElseGet(LeaderNotFoundException::new);
         }
+    }
+
+    /// Keeps this node from serving as the leader while a condition holds.
+    public void holdWhile(BooleanSupplier condition) {
+        held = condition;
     }
 
     public boolean isRestoring() {

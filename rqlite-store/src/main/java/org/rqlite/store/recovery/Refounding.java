@@ -116,6 +116,9 @@ public record Refounding(
                 usual.verifyInterval(),
                 usual.slowThreshold(),
                 usual.transactions(),
+                usual.capture(),
+                usual.upkeep(),
+                usual.transport(),
                 usual.host());
         try (var store = Store.open(config, halt, InstantSource.system(), new SecureRandom())) {
             store.formation().foundAlone();

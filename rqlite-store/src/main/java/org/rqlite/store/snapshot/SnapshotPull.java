@@ -10,12 +10,15 @@ import java.util.function.Supplier;
 import org.rqlite.engine.log.EntryFormatException;
 import org.rqlite.engine.log.RecordCodec;
 import org.rqlite.engine.log.TermIndex;
+import org.rqlite.store.change.CaptureState;
+import org.rqlite.store.change.ChangeFolder;
+import org.rqlite.store.change.ChangeTransfer;
 import org.rqlite.store.disk.DatabaseFolder;
 import org.rqlite.store.peer.PeerClient;
 import org.rqlite.store.peer.Pulled;
 
 /// Pulls the leader's main file and decides that it becomes the database (A6, S10).
-public final class SnapshotPull implements SnapshotFetcher {
+public final class SnapshotPull {
     private static final Duration STALL = Duration.ofSeconds(30);
 
     private final PeerClient client;
@@ -36,13 +39,21 @@ public final class SnapshotPull implements SnapshotFetcher {
         this.folder = folder;
     }
 
-    @Override
-    public TermIndex fetch(String leaderId, long firstIndex) throws IOException {
+    /// Fetches snapshots together with the changes that they skip (C3).
+    public SnapshotFetcher with(ChangeTransfer changes) {
+        return (leaderId, firstIndex) -> fetch(leaderId, firstIndex, changes);
+    }
+
+    private TermIndex fetch(String leaderId, long firstIndex, ChangeTransfer changes) throws IOException {
         var address = addressOf
                 .apply(leaderId)
                 .orElseThrow(() -> new IOException("no address is known for node " + leaderId));
         folder.forgetReceived();
         var pulled = pull(address, firstIndex);
+        var needed = CaptureState.of(
+                        RecordCodec.decode(pulled.record().toArray()).sections())
+                .neededAfter();
+        changes.fetch(address, new ChangeFolder.Range(needed, pulled.at().index() + 1));
         folder.install(pulled.at(), pulled.record(), pulled.sum());
         return pulled.at();
     }

@@ -42,8 +42,9 @@ public record StoreReport(
     ///
     /// @param backup when the last backup of this node ended
     /// @param verification the last verification that this node knows of
+    /// @param others what other parts of the store report, by key
     public Diagnostic.Section section(
-            Optional<Instant> backup, Optional<Verification.Report> verification, Diagnostic transactions) {
+            Optional<Instant> backup, Optional<Verification.Report> verification, Map<String, Diagnostic> others) {
         var applied = node.applied();
         var view = node.view();
         var facts = new LinkedHashMap<String, Diagnostic>();
@@ -67,11 +68,9 @@ public record StoreReport(
         facts.put("db_applied_index", Diagnostic.of(applied.at().index() + 1));
         backup.ifPresent(when -> facts.put("last_backup_time", Diagnostic.of(when.toString())));
         verification.ifPresent(report -> facts.put("verification", report.section()));
-        facts.put("transactions", transactions);
-        facts.put("apply_timeout", Diagnostic.of(text(config.raft().applyTimeout())));
-        facts.put("election_timeout", Diagnostic.of(text(config.raft().electionTimeout())));
-        facts.put("heartbeat_timeout", Diagnostic.of(text(config.raft().heartbeatTimeout())));
-        facts.put("commit_timeout", Diagnostic.of(text(config.raft().commitTimeout())));
+        facts.putAll(others);
+        putTimes(facts);
+
         facts.put("snapshot_interval", Diagnostic.of(text(config.snapshots().interval())));
         facts.put("snapshot_threshold", Diagnostic.of(config.snapshots().entries()));
         facts.put("snapshot_wal_size", Diagnostic.of(config.snapshots().walBytes()));
@@ -209,5 +208,14 @@ public record StoreReport(
         } catch (IOException _) {
             return 0;
         }
+    }
+
+    private void putTimes(Map<String, Diagnostic> facts) {
+        facts.put("apply_timeout", Diagnostic.of(text(config.raft().applyTimeout())));
+        facts.put("election_timeout", Diagnostic.of(text(config.raft().electionTimeout())));
+        facts.put("heartbeat_timeout", Diagnostic.of(text(config.raft().heartbeatTimeout())));
+        facts.put("commit_timeout", Diagnostic.of(text(config.raft().commitTimeout())));
+        facts.put("reap_timeout", Diagnostic.of(text(config.upkeep().voterSilence())));
+        facts.put("reap_read_only_timeout", Diagnostic.of(text(config.upkeep().learnerSilence())));
     }
 }

@@ -11,6 +11,7 @@ import org.rqlite.api.Backups;
 import org.rqlite.api.Cluster;
 import org.rqlite.api.Database;
 import org.rqlite.api.DatabaseSource;
+import org.rqlite.api.Feeds;
 import org.rqlite.api.Loads;
 import org.rqlite.api.NodeReport;
 import org.rqlite.api.NotOpenException;
@@ -31,7 +32,7 @@ import org.rqlite.api.Verification;
 record ClosedServices(Peer self, Supplier<String> opening)
         implements Database, Backups, Loads, Cluster, Verification, RunningRequests {
     Services services() {
-        return new Services(this, this, this, this, this, this);
+        return new Services(this, this, this, this, this, this, Feeds.refusing(NotOpenException::new));
     }
 
     @Override

@@ -7,6 +7,7 @@ import org.rqlite.store.apply.AppliedState;
 import org.rqlite.store.apply.CountedDatabase;
 import org.rqlite.store.apply.DatabaseCounters;
 import org.rqlite.store.apply.SqliteDatabase;
+import org.rqlite.store.change.ChangeTransfer;
 import org.rqlite.store.disk.DatabaseFolder;
 import org.rqlite.store.membership.AddressBook;
 import org.rqlite.store.membership.Self;
@@ -38,6 +39,8 @@ record ConsensusParts(
         PeerClient client,
         PeerService service,
         RaftNode raft,
+        AppliedState applied,
+        ChangeTransfer changes,
         HashedPieces pieces,
         DatabaseCounters counters,
         RaftCounters raftCounters) {
@@ -46,22 +49,23 @@ record ConsensusParts(
     /// @throws IOException if the log cannot be opened or the port is in use
     static ConsensusParts start(StoreConfig config, StorageParts parts, Store.Surroundings around) throws IOException {
         var self = parts.self();
-        var applied = new AppliedState(parts.recovered());
+        var applied = new AppliedState(parts.recovered(), parts.changes());
         var state = new LocalRaftState(self.id(), applied);
         var logged = new LoggedRecord(config.dataFolder().resolve("raft"), self::cluster, applied);
         var book = new AddressBook(self::cluster, logged::current);
         var handler = new PeerRequestHandler(self, config.identity().version(), new PeerCounters(around.metrics()));
         var limits = PeerLimits.of(config.host().memoryBytes());
-        var client = PeerClient.open(self::greeting, limits, around.route(), around.security());
-        var service = PeerService.of(handler, limits, around.security());
+        var client = PeerClient.open(self::greeting, limits, around.route(), around.security())
+                .with(config.transport());
+        var service = PeerService.of(handler, limits, around.security()).with(config.transport());
+        var changes = new ChangeTransfer(parts.changes().folder(), client);
         try {
             var peers = new RaftNode.Peers(
                     service::install,
                     id -> book.addressOf(id).map(around.route()),
-                    new SnapshotPull(client, book::addressOf, self::cluster, parts.folder()),
+                    new SnapshotPull(client, book::addressOf, self::cluster, parts.folder()).with(changes),
                     around.security().dialing());
-            var counters = new DatabaseCounters(around.metrics());
-            if (parts.recovered().at().index() >= 0) counters.keptFile();
+            var counters = counters(parts, around, client);
             var pieces = new HashedPieces(() -> state.servingLeader().isPresent());
             var database = new CountedDatabase(new SqliteDatabase(parts.engine(), parts.folder(), pieces), counters);
             var raftCounters = new RaftCounters(around.metrics());
@@ -73,12 +77,30 @@ record ConsensusParts(
                 if (logged.look(raft)) raft.addressesChanged();
             });
             return new ConsensusParts(
-                    self, logged, book, handler, client, service, raft, pieces, counters, raftCounters);
+                    self,
+                    logged,
+                    book,
+                    handler,
+                    client,
+                    service,
+                    raft,
+                    applied,
+                    changes,
+                    pieces,
+                    counters,
+                    raftCounters);
         } catch (IOException | RuntimeException e) {
             service.close();
             client.close();
             throw e;
         }
+    }
+
+    private static DatabaseCounters counters(StorageParts parts, Store.Surroundings around, PeerClient client) {
+        PeerCounters.show(around.metrics(), client);
+        var counters = new DatabaseCounters(around.metrics());
+        if (parts.recovered().at().index() >= 0) counters.started(parts.folder().wasFetched());
+        return counters;
     }
 
     private static RaftConfig raftConfig(StoreConfig config, Self self) {

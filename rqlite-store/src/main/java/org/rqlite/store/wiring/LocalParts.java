@@ -8,6 +8,7 @@ import org.rqlite.store.disk.DatabaseFolder;
 import org.rqlite.store.load.LocalLoads;
 import org.rqlite.store.membership.Terms;
 import org.rqlite.store.propose.DraftLoop;
+import org.rqlite.store.raft.RaftNode;
 import org.rqlite.store.read.LeaderQuestion;
 import org.rqlite.store.read.Leadership;
 import org.rqlite.store.read.LinearizableRead;
@@ -16,6 +17,7 @@ import org.rqlite.store.read.ReadLevels;
 import org.rqlite.store.read.TermRound;
 import org.rqlite.store.request.LocalDatabase;
 import org.rqlite.store.request.NodeLeadership;
+import org.rqlite.store.request.PositionedReads;
 import org.rqlite.store.request.RequestRegistry;
 import org.rqlite.store.request.SlowLog;
 import org.rqlite.store.room.BackupRoom;
@@ -36,6 +38,7 @@ record LocalParts(
         RequestRegistry registry,
         Transactions transactions,
         LocalDatabase database,
+        PositionedReads positioned,
         LocalBackups backups,
         LocalLoads loads) {
     static LocalParts of(StoreConfig config, StorageParts parts, ConsensusParts consensus, Store.Surroundings around) {
@@ -46,9 +49,7 @@ record LocalParts(
         var id = parts.self().id();
         var data = config.dataFolder();
 
-        var terms = new Terms(client, book, parts.self()::cluster, consensus.logged()::current);
-        var asking = new TermRound.Asking(terms, config.raft().heartbeatTimeout(), raft.deadlines());
-        var readIndex = new ReadIndex(id, raft.state(), asking, consensus.raftCounters());
+        var readIndex = readIndex(config, consensus);
         var leadership = new NodeLeadership(raft, book, id);
         var wait = leaderWait(config.raft());
         var reads = new LinearizableRead(raft, leadership, readIndex, new LeaderQuestion(leadership, client), wait);
@@ -65,28 +66,43 @@ record LocalParts(
                 id, config, raft, engine, levels, rules, registry, around.clock(), around.metrics(), around.halt()));
         var database =
                 new LocalDatabase(raft.proposer(), engine, levels, rules, budget, consensus.counters(), transactions);
-        var proposer = raft.proposer();
         DraftLoop.start(
-                proposer,
+                raft.proposer(),
                 new DraftLoop.Parts(engine.drafts(), raft.keys(), rules, raft::isReadyLeader, budget, around.halt()));
-        raft.watch(() -> {
-            if (raft.commitIndex() > raft.applied().at().index()) proposer.applying(System.nanoTime());
-            transactions.look(System.nanoTime());
-            slowLog.look(System.nanoTime());
-        });
+        raft.watch(() -> look(raft, transactions, slowLog));
+        var positioned = new PositionedReads(engine, consensus.applied(), levels, registry);
         var backupRoom = new BackupRoom(rooms::here, data);
         var backups = new LocalBackups(
-                raft, engine, parts.folder(), levels, data, backupRoom, around.clock(), consensus.counters());
-        var loads = new LocalLoads(
-                raft,
-                levels,
-                rules,
-                DatabaseFolder.temporary(data),
-                id,
-                config.host().memoryBytes(),
-                engine.config().extensions());
+                raft, positioned, parts.folder(), levels, data, backupRoom, around.clock(), consensus.counters());
+        var memory = config.host().memoryBytes();
+        var extensions = engine.config().extensions();
+        var loads = new LocalLoads(raft, levels, rules, DatabaseFolder.temporary(data), id, memory, extensions);
         return new LocalParts(
-                leadership, wait, readIndex, levels, rooms, registry, transactions, database, backups, loads);
+                leadership,
+                wait,
+                readIndex,
+                levels,
+                rooms,
+                registry,
+                transactions,
+                database,
+                positioned,
+                backups,
+                loads);
+    }
+
+    private static ReadIndex readIndex(StoreConfig config, ConsensusParts consensus) {
+        var raft = consensus.raft();
+        var terms =
+                new Terms(consensus.client(), consensus.book(), consensus.self()::cluster, consensus.logged()::current);
+        var asking = new TermRound.Asking(terms, config.raft().heartbeatTimeout(), raft.deadlines());
+        return new ReadIndex(consensus.self().id(), raft.state(), asking, consensus.raftCounters());
+    }
+
+    private static void look(RaftNode raft, Transactions transactions, SlowLog slowLog) {
+        if (raft.commitIndex() > raft.applied().at().index()) raft.proposer().applying(System.nanoTime());
+        transactions.look(System.nanoTime());
+        slowLog.look(System.nanoTime());
     }
 
     /// The time that it takes to notice the loss of a leader and to elect another, plus one second.

@@ -19,6 +19,7 @@ import org.rqlite.api.Request;
 import org.rqlite.api.ResultSink;
 import org.rqlite.api.Served;
 import org.rqlite.engine.log.ReplicatedRecord.Member;
+import org.rqlite.store.change.ChangeTransfer;
 import org.rqlite.store.disk.DatabaseFolder;
 import org.rqlite.store.disk.HeldSnapshot;
 import org.rqlite.store.disk.OriginFile;
@@ -59,7 +60,8 @@ final class PeerRequestHandler implements PeerHandler {
             LocalParts local,
             ClusterMembership membership,
             Verifier verifier,
-            RequestRegistry registry) {}
+            RequestRegistry registry,
+            ChangeTransfer changes) {}
 
     /// From now on questions are answered.
     void open(Open parts) {
@@ -205,6 +207,10 @@ final class PeerRequestHandler implements PeerHandler {
                 isIn(now, cluster)
                         ? readIndex(now, from.member().id())
                         : new Answer.Refused("this node is not in cluster " + cluster);
+            case Question.Changes _
+            when !from.cluster().equals(self.cluster()) ->
+                new Answer.Refused("only a node of this cluster may fetch its changes");
+            case Question.Changes about -> now.changes().answer(about);
             case Question.Room _ -> now.local().rooms().answer();
             case Question.OfVerification about -> now.verifier().answer(about);
             case Question.OfRunning about -> now.registry().answer(about);

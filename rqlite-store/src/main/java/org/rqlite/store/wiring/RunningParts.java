@@ -2,6 +2,7 @@
 package org.rqlite.store.wiring;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
@@ -22,6 +23,7 @@ import org.rqlite.store.request.Forwarding;
 import org.rqlite.store.request.LeaderSearch;
 import org.rqlite.store.request.TransactionRouting;
 import org.rqlite.store.room.SortGuard;
+import org.rqlite.store.upkeep.UpkeepTask;
 import org.rqlite.store.verify.DamageWatch;
 import org.rqlite.store.verify.Verifier;
 import org.rqlite.store.verify.VerifyCounters;
@@ -37,6 +39,8 @@ record RunningParts(
         ClusterMembership membership,
         ClusterView cluster,
         Verifier verifier,
+        ChangeParts changes,
+        List<UpkeepTask> upkeep,
         Services services) {
     /// Starts all parts. If that fails, those that were started are closed again.
     ///
@@ -57,7 +61,8 @@ record RunningParts(
                     consensus.client(),
                     random,
                     around.halt(),
-                    around.metrics()));
+                    around.metrics(),
+                    config.upkeep()));
             return serve(config, parts, around, consensus, local, membership);
         } catch (IOException | RuntimeException e) {
             if (local != null) local.transactions().close();
@@ -98,16 +103,34 @@ record RunningParts(
                 () -> raft.applied().record().map(ReplicatedRecord::connection));
         var cluster = view(config, parts, consensus, local, membership);
         var verifier = verifier(config, parts, around, consensus, membership);
+        var changes = ChangeParts.start(config, around, consensus, local, membership);
         consensus
                 .handler()
-                .open(new PeerRequestHandler.Open(raft, book, parts.folder(), local, membership, verifier, registry));
+                .open(new PeerRequestHandler.Open(
+                        raft, book, parts.folder(), local, membership, verifier, registry, consensus.changes()));
         raft.watch(membership::look);
         raft.watch(new ExtensionKeeper(parts.self(), raft, membership.wishes(), local.levels(), verifier)::look);
         raft.watch(local.rooms()::look);
         raft.watch(new SortGuard(local.rooms(), parts.engine())::look);
         raft.watch(verifier::look);
-        var services = new Services(database, backups, loads, cluster, verifier, running);
-        return new RunningParts(consensus, local, membership, cluster, verifier, services);
+        var upkeep = upkeep(config.upkeep(), parts, around, consensus, local);
+        var services = new Services(database, backups, loads, cluster, verifier, running, changes.feeds());
+        return new RunningParts(consensus, local, membership, cluster, verifier, changes, upkeep, services);
+    }
+
+    private static List<UpkeepTask> upkeep(
+            StoreConfig.Upkeep config,
+            StorageParts parts,
+            Store.Surroundings around,
+            ConsensusParts consensus,
+            LocalParts local) {
+        var shared = new UpkeepTask.Parts(
+                consensus.raft(), local.database(), parts.engine(), local.rooms(), around.clock(), around.metrics());
+        var tasks = List.of(
+                new UpkeepTask(UpkeepTask.Kind.VACUUM, config.vacuumInterval(), shared),
+                new UpkeepTask(UpkeepTask.Kind.OPTIMIZE, config.optimizeInterval(), shared));
+        for (var task : tasks) consensus.raft().watch(task::look);
+        return tasks;
     }
 
     private static ClusterView view(
@@ -168,6 +191,7 @@ record RunningParts(
 
     /// Stops the parts in an order in which none is called after it has stopped.
     void close() {
+        changes.close();
         local.transactions().close();
         membership.close();
         consensus.service().close();

@@ -6,16 +6,22 @@ import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Map;
 import java.util.random.RandomGenerator;
 import org.rqlite.engine.log.ConnectionState;
 import org.rqlite.engine.log.ExtensionSet;
+import org.rqlite.engine.log.ReplicatedRecord;
 import org.rqlite.engine.log.ReplicatedRecord.Member;
+import org.rqlite.engine.log.Sections;
 import org.rqlite.engine.sqlite.EngineConfig;
 import org.rqlite.engine.sqlite.SqliteEngine;
 import org.rqlite.store.StoreConfig;
 import org.rqlite.store.StoreException;
 import org.rqlite.store.apply.Applied;
 import org.rqlite.store.apply.SqliteDatabase;
+import org.rqlite.store.change.CaptureState;
+import org.rqlite.store.change.ChangeFolder;
+import org.rqlite.store.change.ChangeWriter;
 import org.rqlite.store.damage.Damage;
 import org.rqlite.store.damage.DamagedFolderException;
 import org.rqlite.store.damage.FolderChecks;
@@ -24,6 +30,7 @@ import org.rqlite.store.disk.DatabaseFolder;
 import org.rqlite.store.disk.FaultPoints;
 import org.rqlite.store.disk.FolderExchange;
 import org.rqlite.store.disk.FolderLock;
+import org.rqlite.store.disk.FolderTree;
 import org.rqlite.store.disk.LogFolder;
 import org.rqlite.store.disk.LogTail;
 import org.rqlite.store.disk.NodeFile;
@@ -46,7 +53,14 @@ import org.rqlite.store.raft.RaftSettings;
 /// @param folder the database folder
 /// @param recovered what the main file holds
 /// @param engine open at that state
-record StorageParts(FolderLock lock, Self self, DatabaseFolder folder, Applied recovered, SqliteEngine engine) {
+/// @param changes writes the change files, which end at that state
+record StorageParts(
+        FolderLock lock,
+        Self self,
+        DatabaseFolder folder,
+        Applied recovered,
+        SqliteEngine engine,
+        ChangeWriter changes) {
     private static final System.Logger LOG = System.getLogger(StorageParts.class.getName());
 
     /// @throws org.rqlite.store.disk.DataFolderException if the node must not start on this folder
@@ -87,7 +101,10 @@ record StorageParts(FolderLock lock, Self self, DatabaseFolder folder, Applied r
             if (recovered.at().index() >= 0) folder.checkInBackground(around.halt());
             var self = self(config, node, engine.sqliteVersion());
             self.wish(ExtensionSet.SECTION, wish);
-            return new StorageParts(lock, self, folder, recovered, engine);
+            self.wish(
+                    CaptureState.WISHES,
+                    CaptureState.encode(Map.of(self.id(), config.capture().wish())));
+            return new StorageParts(lock, self, folder, recovered, engine, changes(config, recovered));
         } catch (IOException | RuntimeException | Error e) {
             if (engine != null) engine.close();
             folder.close();
@@ -95,9 +112,18 @@ record StorageParts(FolderLock lock, Self self, DatabaseFolder folder, Applied r
         }
     }
 
+    private static ChangeWriter changes(StoreConfig config, Applied recovered) throws IOException {
+        var limits = new ChangeFolder.Limits(
+                config.capture().bytesMax(), config.sqlite().diskReserve());
+        var sections = recovered.record().map(ReplicatedRecord::sections).orElse(Sections.NONE);
+        return new ChangeWriter(
+                ChangeFolder.open(config.dataFolder(), limits, recovered.at().index() + 1, sections));
+    }
+
     /// Closes what is open, in the order in which nothing is written any more.
     void close() throws IOException {
-        try (lock) {
+        try (lock;
+                changes) {
             engine.close();
             folder.close();
         }
@@ -170,6 +196,8 @@ record StorageParts(FolderLock lock, Self self, DatabaseFolder folder, Applied r
             LOG.log(Level.WARNING, "cut a half-written entry off the log, it was never acknowledged bytes=" + cut);
         var found = folder.recover(log, SqliteDatabase::finishCheckpoint);
         if (found instanceof Recovered.Lost lost) {
+            // a database that differs from the others has had other changes, too
+            if (lost.source().isPresent()) FolderTree.delete(config.dataFolder().resolve(ChangeFolder.NAME));
             new LostDatabase(self(config, node, ""), folder, log).replace(lost, config, around);
             found = folder.recover(log, SqliteDatabase::finishCheckpoint);
         }

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.AccessDeniedException;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -25,6 +26,7 @@ import org.rqlite.engine.sqlite.DriverVersion;
 import org.rqlite.engine.sqlite.SqliteEngine;
 import org.rqlite.security.PeerSecurity;
 import org.rqlite.store.LogEnd;
+import org.rqlite.store.Outbox;
 import org.rqlite.store.StoreConfig;
 import org.rqlite.store.StoreException;
 import org.rqlite.store.damage.DamagedFolderException;
@@ -182,6 +184,13 @@ public final class Store implements DiagnosticSource, AutoCloseable {
         return new Restore(running.consensus(), running.local(), parts.engine());
     }
 
+    /// The changes that wait for the webhook.
+    ///
+    /// @return to be used as long as the store is open
+    public Outbox outbox() {
+        return running.changes().capture();
+    }
+
     /// Where this node's log ends.
     ///
     /// @return empty if the node belongs to no cluster
@@ -216,11 +225,12 @@ public final class Store implements DiagnosticSource, AutoCloseable {
         if (closed.get()) return StoreReport.CLOSED;
         var local = running.local();
         var leader = running.cluster().leader();
+        var others = new HashMap<String, Diagnostic>();
+        others.put("transactions", local.transactions().report());
+        others.put("cdc", running.changes().capture().report());
+        for (var task : running.upkeep()) others.putAll(task.report());
         return new StoreReport(config, parts.self(), node, parts.engine(), local.rooms(), leader)
-                .section(
-                        local.backups().last(),
-                        running.verifier().known(),
-                        local.transactions().report());
+                .section(local.backups().last(), running.verifier().known(), others);
     }
 
     /// Hands leadership over if [StoreConfig.Ending#stepDown()] is set, this node is the leader, and the cluster has
@@ -228,6 +238,21 @@ public final class Store implements DiagnosticSource, AutoCloseable {
     /// leader. Blocks for one second at most; a failure is only logged.
     public void stepDownBeforeStop() {
         stopSteps().stepDown();
+    }
+
+    /// Runs an action once, as soon as this node knows that it was removed from its cluster.
+    ///
+    /// @param action must not block
+    public void whenRemoved(Runnable action) {
+        var done = new AtomicBoolean();
+        node.watch(() -> {
+            if (running.membership().dismissal().isPresent() && !done.getAndSet(true)) action.run();
+        });
+    }
+
+    /// Makes all change feeds end within a second, so that their clients go on elsewhere.
+    public void endFeeds() {
+        running.changes().feeds().close();
     }
 
     /// Removes this node from its cluster if [StoreConfig.Ending#leave()] is set. Blocks for up to ten seconds. A
