@@ -24,6 +24,8 @@ module org.rqlite.http {
     requires static org.jspecify;
 
     exports org.rqlite.http;
+    // the webhook sends changes in the form that the feed has
+    exports org.rqlite.http.change;
     // the driver knows failures by the codes of the HTTP API, also in an embedded node
     exports org.rqlite.http.result to
             org.rqlite.embedded;

@@ -21,12 +21,14 @@ public final class QueryParameters {
     private static final List<String> DURATIONS = List.of("timeout", "freshness", "db_timeout", "linearizable_timeout");
     private static final List<String> INTEGERS = List.of("retries", "trailing_logs");
     private static final Duration SHORT_WAIT = Duration.ofSeconds(1);
-    private static final QueryParameters NONE = new QueryParameters(Map.of());
+    private static final QueryParameters NONE = new QueryParameters("");
 
+    private final String raw;
     private final Map<String, String> values;
 
-    private QueryParameters(Map<String, String> values) {
-        this.values = values;
+    private QueryParameters(String raw) {
+        this.raw = raw;
+        this.values = QueryString.parse(raw);
     }
 
     /// Parses and checks a query string.
@@ -36,7 +38,7 @@ public final class QueryParameters {
     /// @throws RequestFault if it is malformed or a value is of the wrong kind
     public static QueryParameters parse(String raw) {
         if (raw.isEmpty()) return NONE;
-        var parameters = new QueryParameters(QueryString.parse(raw));
+        var parameters = new QueryParameters(raw);
         parameters.check();
         return parameters;
     }
@@ -71,6 +73,14 @@ public final class QueryParameters {
     /// @return true if it is
     public boolean has(String name) {
         return values.containsKey(name);
+    }
+
+    /// The values of a parameter that may be repeated.
+    ///
+    /// @param name case-sensitive
+    /// @return in order
+    public List<String> texts(String name) {
+        return QueryString.all(raw, name);
     }
 
     /// The value of a parameter.

@@ -4,7 +4,9 @@ package org.rqlite.http.params;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /// Splits a query string as Go's `url.ParseQuery` does; of a repeated key the first value counts.
 final class QueryString {
@@ -24,6 +26,13 @@ final class QueryString {
         }
         if (!fault.isEmpty()) throw new RequestFault(fault);
         return values;
+    }
+
+    /// All values of a key in a query string that [#parse] accepts.
+    static List<String> all(String raw, String key) {
+        return Stream.of(raw.split("&"))
+                .flatMap(pair -> Stream.ofNullable(parse(pair).get(key)))
+                .toList();
     }
 
     // the fault, or nothing

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.rqlite.api.Column;
+import org.rqlite.api.FeedPosition;
 import org.rqlite.api.Row;
 import org.rqlite.api.Served;
 import org.rqlite.api.SinkClosedException;
@@ -123,6 +124,18 @@ public final class ResultWriter implements AnswerWriter {
         time(elapsedNanos);
         if (form.raftIndex() && served.raftIndex() != 0) member("raft_index", served.raftIndex());
         AnswerWriter.repetition(json, served);
+        json.endObject();
+    }
+
+    /// Ends the answer to a query that tells its position.
+    ///
+    /// @param position from which a feed continues the state that was read
+    /// @param elapsedNanos time of the whole request
+    public void end(FeedPosition position, long elapsedNanos) {
+        json.endArray();
+        time(elapsedNanos);
+        json.name("position");
+        json.value(position.text());
         json.endObject();
     }
 

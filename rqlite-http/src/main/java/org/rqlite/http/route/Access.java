@@ -97,7 +97,7 @@ final class Access {
     private static boolean suffice(Set<Permission> granted, Endpoint endpoint, Exchange exchange) {
         return switch (endpoint) {
             case EXECUTE -> granted.contains(Permission.EXECUTE);
-            case QUERY, STATEMENTS, TX, SQL -> granted.contains(Permission.QUERY);
+            case QUERY, STATEMENTS, TX, SQL, CHANGES -> granted.contains(Permission.QUERY);
             case REQUEST -> granted.contains(Permission.EXECUTE) && granted.contains(Permission.QUERY);
             case BACKUP -> granted.contains(Permission.BACKUP);
             case LOAD, BOOT -> granted.contains(Permission.LOAD);

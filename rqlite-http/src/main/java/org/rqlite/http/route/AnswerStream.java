@@ -29,12 +29,18 @@ final class AnswerStream implements ByteTarget {
     private final BlockingQueue<Piece> queue = new ArrayBlockingQueue<>(QUEUE_SIZE);
     private @Nullable Thread writer; // the maker's thread only, then the request's
     private long patienceNanos; // likewise
+    private volatile boolean prompt; // no piece waits in a buffer for the next one
     private volatile boolean failed; // the client is gone
 
     AnswerStream(RoutingResponse response, Client client, Duration patience) {
         this.response = response;
         this.client = client;
         this.patienceNanos = patience.toNanos();
+    }
+
+    /// Has each piece sent at once, for an answer whose next piece may be long in coming.
+    void sendPromptly() {
+        prompt = true;
     }
 
     /// Whether the answer's head may have left.
@@ -102,6 +108,7 @@ final class AnswerStream implements ByteTarget {
             for (var piece = queue.take(); piece != END; piece = queue.take()) {
                 client.writeBegins();
                 out.write(piece.bytes, 0, piece.size);
+                if (prompt && queue.isEmpty()) out.flush();
                 client.writeEnds();
             }
             if (failed) return;

@@ -10,8 +10,10 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.rqlite.api.Backup;
 import org.rqlite.api.Backup.Form;
+import org.rqlite.api.BackupSink;
 import org.rqlite.api.CommitUnknownException;
 import org.rqlite.api.DatabaseException;
+import org.rqlite.api.FeedPosition;
 import org.rqlite.api.InvalidDatabaseException;
 import org.rqlite.api.LeaderNotFoundException;
 import org.rqlite.api.NotLeaderException;
@@ -78,9 +80,7 @@ final class BackupEndpoint {
         var answered = false;
         try {
             var bytes = exchange.writer(stream);
-            exchange.watched(
-                    ClientWatch.Work.READ,
-                    () -> make(backup, bytes, exchange.parameters().has("compress")));
+            exchange.watched(ClientWatch.Work.READ, () -> make(backup, bytes, exchange));
             exchange.complete(stream, bytes);
             answered = true;
         } catch (DatabaseException e) {
@@ -95,15 +95,27 @@ final class BackupEndpoint {
         }
     }
 
-    private boolean make(Backup backup, ByteWriter bytes, boolean compressed) {
-        if (!compressed) {
-            services.get().backups().backUp(backup, bytes::put);
+    private boolean make(Backup backup, ByteWriter bytes, Exchange exchange) {
+        if (!exchange.parameters().has("compress")) {
+            services.get().backups().backUp(backup, new Positioned(exchange, bytes::put));
             return true;
         }
         try (var gzip = new Gzip(bytes)) {
-            services.get().backups().backUp(backup, gzip);
+            services.get().backups().backUp(backup, new Positioned(exchange, gzip));
             gzip.end();
             return true;
+        }
+    }
+
+    private record Positioned(Exchange exchange, BackupSink pieces) implements BackupSink {
+        @Override
+        public void piece(byte[] bytes, int offset, int length) {
+            pieces.piece(bytes, offset, length);
+        }
+
+        @Override
+        public void position(FeedPosition position) {
+            exchange.header(HeaderValues.create("X-Rqlite-Position", position.text()));
         }
     }
 

@@ -11,6 +11,8 @@ import org.rqlite.api.CommitUnknownException;
 import org.rqlite.api.Database;
 import org.rqlite.api.DatabaseException;
 import org.rqlite.api.Exact;
+import org.rqlite.api.FeedRefusedException;
+import org.rqlite.api.Feeds;
 import org.rqlite.api.InvalidDatabaseException;
 import org.rqlite.api.LeaderNotFoundException;
 import org.rqlite.api.NotLeaderException;
@@ -60,10 +62,33 @@ final class DataEndpoint {
     }
 
     void query(Exchange exchange) {
-        var statements = exchange.isGet()
-                ? exchange.parameters().query().map(Statement::of).map(List::of).orElse(List.of())
-                : posted(exchange, true);
-        run(exchange, Request.Kind.QUERY, statements);
+        run(exchange, Request.Kind.QUERY, queried(exchange));
+    }
+
+    private static List<Statement> queried(Exchange exchange) {
+        if (!exchange.isGet()) return posted(exchange, true);
+        return exchange.parameters().query().map(Statement::of).map(List::of).orElse(List.of());
+    }
+
+    /// Answers on this node, from one state of its database, and tells where a feed continues that state.
+    void queryWithPosition(Exchange exchange, Feeds feeds) {
+        var request = request(exchange, Request.Kind.QUERY, queried(exchange), Optional.empty());
+        answer(exchange, CommonHeaders.JSON, json -> {
+            var start = System.nanoTime();
+            var results = new ResultWriter(json, form(exchange, request.kind()), _ -> {});
+            try {
+                var position = exchange.watched(ClientWatch.Work.READ, () -> feeds.query(request, results));
+                results.end(position, System.nanoTime() - start);
+            } catch (FeedRefusedException e) {
+                throw new RequestFault(ChangesEndpoint.status(e), String.valueOf(e.getMessage()));
+            } catch (DatabaseException e) {
+                throw new RequestFault(ErrorCode.of(e).status(), message(e));
+            } catch (SinkClosedException e) {
+                throw results.fault()
+                        .<RuntimeException>map(RequestFault::ofServer)
+                        .orElse(e);
+            }
+        });
     }
 
     void request(Exchange exchange) {
@@ -164,15 +189,18 @@ final class DataEndpoint {
 
     private void run(Exchange exchange, Request.Kind kind, List<Statement> statements) {
         var request = request(exchange, kind, statements, Optional.empty());
+        if (!isEmpty(request) && redirects.answers(exchange, request)) return;
+        answer(exchange, CommonHeaders.JSON, request, form(exchange, kind));
+    }
+
+    private static ResultForm form(Exchange exchange, Request.Kind kind) {
         var parameters = exchange.parameters();
-        var form = new ResultForm(
+        return new ResultForm(
                 kind,
                 parameters.has("associative"),
                 parameters.has("timings"),
                 parameters.has("blob_array"),
                 parameters.has("raft_index"));
-        if (!isEmpty(request) && redirects.answers(exchange, request)) return;
-        answer(exchange, CommonHeaders.JSON, request, form);
     }
 
     private void answer(Exchange exchange, Header type, Request request, ResultForm form) {

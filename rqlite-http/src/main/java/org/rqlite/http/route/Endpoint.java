@@ -10,6 +10,7 @@ enum Endpoint {
     REQUEST("/db/request", false, "http.requests"),
     STATEMENTS("/db/statements", true, ""),
     TX(TransactionEndpoint.PATH, false, ""),
+    CHANGES("/db/changes", true, ""),
     BACKUP("/db/backup", false, "http.backups"),
     LOAD("/db/load", false, "http.loads"),
     BOOT("/boot", true, "http.boot"),

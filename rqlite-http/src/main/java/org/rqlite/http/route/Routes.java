@@ -18,6 +18,7 @@ final class Routes {
     private final Access access;
     private final DataEndpoint data;
     private final QueueEndpoint queue;
+    private final ChangesEndpoint changes;
     private final BackupEndpoint backup;
     private final LoadEndpoint load;
     private final ClusterEndpoint cluster;
@@ -44,6 +45,7 @@ final class Routes {
         this.data = new DataEndpoint(node.database(), redirects, servedBy, counters);
         this.queue =
                 new QueueEndpoint(node.queue(), node.services(), node.security().authorizer(), counters);
+        this.changes = new ChangesEndpoint(node.services());
         this.backup = new BackupEndpoint(node.services(), redirects, counters);
         var texts = new DataEndpoint(LoadEndpoint.texts(node.services()), redirects, servedBy, counters);
         this.load = new LoadEndpoint(node.services(), texts, redirects, servedBy, counters);
@@ -75,7 +77,8 @@ final class Routes {
         if (!allowsMethod(exchange, endpoint)) return;
         switch (endpoint) {
             case EXECUTE -> execute(exchange);
-            case QUERY -> data.query(exchange);
+            case QUERY -> query(exchange);
+            case CHANGES -> changes.follow(exchange);
             case REQUEST -> data.request(exchange);
             case STATEMENTS -> statements(exchange);
             case TX -> new TransactionEndpoint(data).serve(exchange, access.mayWrite(exchange));
@@ -114,7 +117,7 @@ final class Routes {
             case QUERY, SQL, VERIFY -> getsOrPosts(exchange);
             case BACKUP, READYZ, METRICS -> allowedText(exchange, exchange.isGet());
             case LOAD, BOOT, SNAPSHOT, REAP -> allowedText(exchange, exchange.isPost());
-            case RUNNING, STATS, STATUS, NODES, OPENAPI -> gets(exchange);
+            case RUNNING, STATS, STATUS, NODES, OPENAPI, CHANGES -> gets(exchange);
             case CANCEL, REMOVE -> allowedText(exchange, exchange.isDelete());
             case VARIABLES -> allowed(exchange, !exchange.isHead());
             case PROFILE -> allowedText(exchange, !exchange.isHead());
@@ -126,6 +129,11 @@ final class Routes {
     private void execute(Exchange exchange) {
         if (exchange.parameters().has(QUEUED)) queue.execute(exchange);
         else data.execute(exchange);
+    }
+
+    private void query(Exchange exchange) {
+        if (exchange.parameters().has("position")) data.queryWithPosition(exchange, changes.feeds());
+        else data.query(exchange);
     }
 
     private void statements(Exchange exchange) {

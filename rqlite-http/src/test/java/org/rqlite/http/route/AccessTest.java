@@ -51,6 +51,7 @@ class AccessTest {
         "POST /db/request, execute+query",
         "GET /db/sql?q=x, query execute+query status+query",
         "GET /db/stats, status+query",
+        "GET /db/changes, query execute+query status+query",
         "GET /console/api/session, ui ui+status",
         "GET /console/api/cluster, ui+status",
         "GET /db/running, status+query",

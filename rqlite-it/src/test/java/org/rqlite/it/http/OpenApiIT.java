@@ -99,6 +99,7 @@ class OpenApiIT {
     @TestFactory
     Stream<DynamicTest> everyOperationHasARequestThatSucceeds() {
         return document.operations().stream()
+                .filter(operation -> !operation.toString().endsWith("/db/changes")) // it never ends: see FeedIT
                 .map(operation -> DynamicTest.dynamicTest(
                         operation.toString(),
                         () -> assertThat(list(operation.facts().get("x-requests")))
