@@ -11,7 +11,10 @@ import java.util.stream.Stream;
 public final class LaunchCommand {
     private static final String SECRET = "disco-config";
     // a password that was not encoded may hold commas, slashes and blanks
-    private static final Pattern USER = Pattern.compile("(?is)((?:^--?join=|^|,)(?:https?://)?+)(?:(?!,https?://).)*@");
+    private static final Pattern USER =
+            Pattern.compile("(?is)((?:^--?(?:join|cdc-config)=|^|,)(?:https?://)?+)(?:(?!,https?://).)*@");
+
+    private static final Pattern QUERY = Pattern.compile("(?is)(https?://[^?]*\\?).*"); // may hold a token
 
     private LaunchCommand() {}
 
@@ -42,7 +45,8 @@ public final class LaunchCommand {
             var name = word.replaceFirst("^--?", "");
             if (masked) words.add("***");
             else if (name.startsWith(SECRET + "=") && word.startsWith("-")) words.add("-" + SECRET + "=***");
-            else words.add(word.contains(":") ? withoutUsers(word) : word);
+            else
+                words.add(word.contains(":") ? QUERY.matcher(withoutUsers(word)).replaceFirst("$1***") : word);
             masked = !masked && word.startsWith("-") && name.equals(SECRET);
         }
         return List.copyOf(words);
