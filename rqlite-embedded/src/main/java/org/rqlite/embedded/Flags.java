@@ -22,8 +22,15 @@ import org.rqlite.store.StoreConfig;
 /// @param servesHttp whether an address for the HTTP API was given
 record Flags(CommandLine line, boolean servesHttp) {
     private static final System.Logger LOG = System.getLogger(Flags.class.getName());
-    private static final Set<String> OF_PROCESS =
-            Set.of("version", "check", "log-format", "raft-log-level", "cpu-profile", "mem-profile", "trace-profile");
+    private static final Set<String> OF_PROCESS = Set.of(
+            "version",
+            "check",
+            "log-format",
+            "raft-log-level",
+            "cpu-profile",
+            "mem-profile",
+            "trace-profile",
+            "raft-remove-shutdown");
     // the other flags of HTTPS also serve a node that joins by the URL of another
     private static final String OF_HTTP = "http-(adv-addr|allow-origin|verify-.*)|write-queue-.*";
     private static final String OF_CLUSTER =
@@ -49,13 +56,11 @@ record Flags(CommandLine line, boolean servesHttp) {
         var problems = new ArrayList<>(misplaced(given, words));
         problems.addAll(Validation.problems(line, modes));
         problems.addAll(RaftTimes.problems(line));
-        problems.add(Remarks.notBuilt(line));
         if (!line.dataFolder().equals(line.rest().getFirst()))
             problems.add("the name of the data directory ends with a blank");
         var mode = line.word("disco-mode");
         if (JARS.containsKey(mode) && !modes.contains(mode))
             problems.add("the discovery mode " + mode + " needs the dependency org.rqlite:" + JARS.get(mode));
-        problems.remove("");
         if (!problems.isEmpty()) throw new NodeException(String.join("; ", problems));
         Remarks.noMeaning(line).forEach(remark -> LOG.log(Level.WARNING, remark));
         Remarks.invisible(line).forEach(remark -> LOG.log(Level.WARNING, remark));

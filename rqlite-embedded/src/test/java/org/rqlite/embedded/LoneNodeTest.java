@@ -52,7 +52,7 @@ class LoneNodeTest {
             -write-queue-tx                      | -write-queue-tx requires -http-addr
             -raft-addr 0.0.0.0:4002              | advertised Raft address is not routable
             -raft-election-timeout 1ms           | ElectionTimeout is too low
-            -cdc-config stdout                   | not built yet: -cdc-config
+            -raft-remove-shutdown                | concerns the whole process
             -auth no-such-file                   | no-such-file does not exist
             """)
     void wrongFlagsAreRefusedAndChangeNothing(String flags, String message) {

@@ -76,7 +76,7 @@ class CommandLineIT {
                 "-fk | fatal: data directory path is required",
                 "-raft-addr localhost:4001 data | fatal: HTTP and Raft addresses must differ",
                 "data a b | arguments after data directory (data) are not accepted ([a b])",
-                "-cdc-config=stdout data | fatal: not built yet: -cdc-config (change data capture)",
+                "-changes-keep=-1h data | fatal: -changes-keep must not be negative",
                 "-disco-mode zeroconf data | fatal: disco mode must be one of consul-kv, etcd-kv, dns, or dns-srv",
                 "-disco-mode etcd-kv -bootstrap-expect 3 data | fatal: bootstrapping not applicable when using etcd-kv"
             })

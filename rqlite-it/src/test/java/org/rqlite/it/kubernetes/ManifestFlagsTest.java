@@ -58,7 +58,6 @@ class ManifestFlagsTest {
 
         assertThat(line.word("raft-adv-addr")).isEqualTo("rqlite-0.rqlite-internal:4002");
         assertThat(line.whole("bootstrap-expect")).isEqualTo(3);
-        assertThat(Remarks.notBuilt(line)).isEmpty();
         assertThat(Remarks.noMeaning(line)).isEmpty();
         opens(line);
     }
@@ -72,7 +71,6 @@ class ManifestFlagsTest {
                 "-join-interval=1s",
                 "-join-attempts=120"));
 
-        assertThat(Remarks.notBuilt(line)).isEmpty();
         opens(line);
     }
 
@@ -83,7 +81,6 @@ class ManifestFlagsTest {
         arguments.addAll(List.of(ofThePool.split(" ")));
         var line = accepted(arguments);
 
-        assertThat(Remarks.notBuilt(line)).isEmpty();
         opens(line);
     }
 
@@ -94,7 +91,7 @@ class ManifestFlagsTest {
         arguments.add("-bootstrap-expect=3");
         CHART_OPTIONS.forEach(option -> arguments.add(option.replace("FILE", file.toString())));
 
-        assertThat(Remarks.notBuilt(accepted(arguments))).isEmpty();
+        assertThat(Remarks.noMeaning(accepted(arguments))).isEmpty();
     }
 
     /// The command line that the image's entry point makes of it.

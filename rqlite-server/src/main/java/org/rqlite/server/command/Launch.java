@@ -179,9 +179,6 @@ public record Launch(List<String> arguments, PrintStream output, PrintStream err
     private boolean acceptable(CommandLine line, Set<String> modes) {
         var problems = Validation.problems(line, modes);
         problems.forEach(problem -> error.println("fatal: " + problem));
-        if (!problems.isEmpty()) return false;
-        var notBuilt = Remarks.notBuilt(line);
-        if (!notBuilt.isEmpty()) error.println("fatal: " + notBuilt);
-        return notBuilt.isEmpty();
+        return problems.isEmpty();
     }
 }

@@ -8,6 +8,8 @@ import org.rqlite.server.flags.CommandLine;
 import org.rqlite.server.flags.RaftTimes;
 import org.rqlite.server.flags.Remarks;
 import org.rqlite.server.flags.Validation;
+import org.rqlite.server.webhook.WebhookConfig;
+import org.rqlite.server.webhook.WebhookConfigException;
 
 /// Whether the flags fit together.
 ///
@@ -23,8 +25,11 @@ record FlagCheck(CommandLine line, Set<String> modes) implements Check {
     public List<Finding> look() {
         var findings = new ArrayList<Finding>();
         Validation.problems(line, modes).forEach(problem -> findings.add(bad(problem)));
-        var notBuilt = Remarks.notBuilt(line);
-        if (!notBuilt.isEmpty()) findings.add(bad(notBuilt));
+        try {
+            var _ = WebhookConfig.read(line.word("cdc-config"));
+        } catch (WebhookConfigException e) {
+            findings.add(bad(String.valueOf(e.getMessage())));
+        }
         RaftTimes.problems(line).forEach(problem -> findings.add(bad(problem)));
         Remarks.noMeaning(line).forEach(remark -> findings.add(Finding.warning(name(), remark, "leave it out")));
         Remarks.invisible(line).forEach(remark -> findings.add(Finding.warning(name(), remark, "")));

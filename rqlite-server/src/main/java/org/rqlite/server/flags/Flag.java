@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.server.flags;
 
-import java.util.Set;
-
 /// One row of the table of flags.
 ///
 /// @param name without dashes
@@ -22,11 +20,6 @@ record Flag(String name, FlagType type, String initial, String help, Support sup
 
     static Flag built(String name, FlagType type, String initial, String help) {
         return new Flag(name, type, initial, help, new Support.Built());
-    }
-
-    /// A flag of a part that is not built.
-    static Flag later(String name, FlagType type, String initial, String help, String part) {
-        return new Flag(name, type, initial, help, new Support.NotBuilt(part, Set.of()));
     }
 
     /// A flag that has no meaning in this program.

@@ -7,11 +7,9 @@ import static org.rqlite.server.flags.FlagType.INT;
 import static org.rqlite.server.flags.FlagType.STRING;
 import static org.rqlite.server.flags.FlagType.UINT;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -94,18 +92,16 @@ final class FlagTable {
                             INT,
                             "256",
                             "Number of connections for short reads, limited to two per processor or four in total, whichever is greater; 0 leaves only that limit; a read that runs longer than 100ms moves to an additional connection"),
-                    Flag.later(
+                    Flag.built(
                             "auto-vacuum-int",
                             DURATION,
                             "0s",
-                            "Minimum interval between automatic runs of VACUUM; 0s disables them",
-                            "automatic VACUUM"),
-                    new Flag(
+                            "Minimum interval between automatic runs of VACUUM; 0s disables them"),
+                    Flag.built(
                             "auto-optimize-int",
                             DURATION,
                             "24h",
-                            "Minimum interval between automatic runs of PRAGMA optimize; 0h disables them",
-                            new Support.NotBuilt("automatic optimize", Set.of(new FlagValue.Span(Duration.ZERO)))),
+                            "Minimum interval between automatic runs of PRAGMA optimize; 0h disables them"),
                     Flag.built(
                             "extensions-path",
                             STRING,
@@ -149,12 +145,11 @@ final class FlagTable {
                             STRING,
                             "",
                             "Path of a JSON file that specifies the backup to restore into a new cluster; existing data is never replaced"),
-                    Flag.later(
+                    Flag.built(
                             "cdc-config",
                             STRING,
                             "",
-                            "Destination of change data capture: stdout, a URL, or the path of a settings file",
-                            "change data capture"),
+                            "Destination of change data capture: stdout, a URL, or the path of a settings file"),
                     Flag.built("otlp-endpoint", STRING, "", "Address (host:port) of an OpenTelemetry collector"),
                     Flag.built(
                             "otlp-interval", DURATION, "30s", "Interval between exports of metrics to the collector"),
@@ -186,12 +181,7 @@ final class FlagTable {
                             "false",
                             "Encrypt connections between nodes",
                             "-node-cert and -node-key enable TLS between nodes"),
-                    Flag.later(
-                            "join-source-ip",
-                            STRING,
-                            "",
-                            "Source IP address of join requests",
-                            "choosing the source address"),
+                    Flag.built("join-source-ip", STRING, "", "Source IP address of join requests"),
                     Flag.nothing("expvar", BOOL, "true", "Serve /debug/vars", "/debug/vars is always served"),
                     Flag.nothing("pprof", BOOL, "true", "Serve /debug/pprof", jfr()),
                     Flag.nothing("on-disk", BOOL, "false", "Keep the database on disk", "it always is"),
@@ -283,6 +273,16 @@ final class FlagTable {
                             STRING,
                             "",
                             "Comma-separated names of SQLite extensions that the cluster stops using once all nodes run with this flag"),
+                    Flag.built(
+                            "changes-keep",
+                            DURATION,
+                            "0s",
+                            "Time for which changes are kept for GET /db/changes; 0s disables the change feed"),
+                    Flag.built(
+                            "changes-max-size",
+                            UINT,
+                            "1073741824",
+                            "Disk space in bytes for the changes that are kept for the feed and for -cdc-config"),
                     Flag.built(
                             "disk-reserve",
                             UINT,

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.server.flags;
 
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /// The reference page `docs/reference/flags.md`, made from the table; a test compares it with the file.
@@ -24,7 +23,6 @@ final class FlagsPage {
             these values:
 
             - **works**: The flag works as described.
-            - **not built yet**: With a value other than the default, the node does not start and reports the missing feature.
             - **no effect**: The flag is accepted with a warning and ignored, for the reason given.
             """;
 
@@ -51,13 +49,7 @@ final class FlagsPage {
         return switch (flag.support()) {
             case Support.Built _ -> "works";
             case Support.Renamed(var name) -> "works, sets `-" + name + "`";
-            case Support.NotBuilt(var part, var harmless) ->
-                "not built yet: " + part + (harmless.isEmpty() ? "" : "; also accepts " + harmless(harmless));
             case Support.NoMeaning(var reason) -> "no effect: " + reason.replace("|", "\\|");
         };
-    }
-
-    private static String harmless(Set<FlagValue> values) {
-        return values.stream().map(value -> "`" + value.text() + "`").sorted().collect(Collectors.joining(", "));
     }
 }

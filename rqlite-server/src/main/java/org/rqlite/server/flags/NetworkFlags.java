@@ -138,12 +138,11 @@ final class NetworkFlags {
                             BOOL,
                             "false",
                             "Join the cluster as a read replica, which receives all data but does not vote; applies only when the node joins"),
-                    Flag.later(
+                    Flag.built(
                             "raft-remove-shutdown",
                             BOOL,
                             "false",
-                            "Shut down when this node is removed from the cluster",
-                            "removing nodes"),
+                            "Shut down when this node is removed from the cluster"),
                     Flag.built(
                             "raft-cluster-remove-shutdown",
                             BOOL,
@@ -154,29 +153,26 @@ final class NetworkFlags {
                             BOOL,
                             "true",
                             "Transfer leadership before shutting down, unless this node is the only voter"),
-                    Flag.later(
+                    Flag.built(
                             "raft-reap-node-timeout",
                             DURATION,
                             "0h",
-                            "Time after which the leader removes an unreachable voter; 0h disables the removal",
-                            "removing nodes"),
-                    Flag.later(
+                            "Time after which the leader removes an unreachable voter; 0h disables the removal"),
+                    Flag.built(
                             "raft-reap-read-only-node-timeout",
                             DURATION,
                             "0h",
-                            "Time after which the leader removes an unreachable read replica; 0h disables the removal",
-                            "removing nodes"),
+                            "Time after which the leader removes an unreachable read replica; 0h disables the removal"),
                     Flag.built(
                             "cluster-connect-timeout",
                             DURATION,
                             "30s",
                             "Maximum time to wait for another node to accept a connection; during a join, a node that does not respond within 2s is considered down"),
-                    Flag.later(
+                    Flag.built(
                             "compress-snap-transport",
                             BOOL,
                             "false",
-                            "Compress snapshots sent between nodes; must be the same on all nodes",
-                            "compression of snapshots")));
+                            "Compress the snapshots that this node sends to other nodes")));
 
     private NetworkFlags() {}
 }

@@ -11,15 +11,6 @@ import org.rqlite.security.Invisible;
 public final class Remarks {
     private Remarks() {}
 
-    /// Reports the flags that ask for a feature that is not built yet. If there are any, the node must not start.
-    ///
-    /// @param line the flags
-    /// @return one line that names each such flag and what is missing; empty if there is none
-    public static String notBuilt(CommandLine line) {
-        var missing = given(line).flatMap(flag -> missing(flag, line)).toList();
-        return missing.isEmpty() ? "" : "not built yet: " + String.join(", ", missing);
-    }
-
     /// Reports each given flag that has no effect.
     ///
     /// @param line the flags
@@ -91,21 +82,10 @@ public final class Remarks {
         return line.given().stream().flatMap(name -> FlagTable.find(name).stream());
     }
 
-    private static Stream<String> missing(Flag flag, CommandLine line) {
-        return switch (flag.support()) {
-            case Support.NotBuilt(var part, var harmless) -> {
-                var value = line.value(flag.name());
-                var asksNothing = value.equals(flag.initialValue()) || harmless.contains(value);
-                yield asksNothing ? Stream.empty() : Stream.of("-" + flag.name() + " (" + part + ")");
-            }
-            case Support.Built _, Support.Renamed _, Support.NoMeaning _ -> Stream.empty();
-        };
-    }
-
     private static Stream<String> idle(Flag flag) {
         return switch (flag.support()) {
             case Support.NoMeaning(var reason) -> Stream.of("-" + flag.name() + " has no effect: " + reason);
-            case Support.Built _, Support.Renamed _, Support.NotBuilt _ -> Stream.empty();
+            case Support.Built _, Support.Renamed _ -> Stream.empty();
         };
     }
 }

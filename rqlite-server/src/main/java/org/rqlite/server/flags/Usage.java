@@ -58,7 +58,6 @@ public final class Usage {
     private static String supportNote(Flag flag) {
         return switch (flag.support()) {
             case Support.Built _, Support.Renamed _ -> "";
-            case Support.NotBuilt _ -> " [not built yet]";
             case Support.NoMeaning _ -> " [no effect]";
         };
     }

@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.server.flags;
 
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -58,6 +62,7 @@ public final class Validation {
         validation.certificates();
         validation.addresses();
         validation.joining();
+        validation.sourceAddress();
         validation.otlp();
         validation.discovery();
         validation.ours();
@@ -72,6 +77,18 @@ public final class Validation {
         check(
                 !line.word("on-disk-path").isEmpty() && !line.toggle("on-disk"),
                 "-on-disk-path is set, but -on-disk is not");
+    }
+
+    private void sourceAddress() {
+        var ip = line.word("join-source-ip");
+        if (ip.isEmpty()) return;
+        try (var socket = new Socket()) {
+            socket.bind(new InetSocketAddress(InetAddress.ofLiteral(ip), 0));
+        } catch (IllegalArgumentException _) {
+            problems.add("-join-source-ip must be an IP address without a port: " + ip);
+        } catch (IOException _) {
+            problems.add("-join-source-ip must be an address of this machine: " + ip);
+        }
     }
 
     private void dataFolder() {
@@ -176,6 +193,9 @@ public final class Validation {
         check(
                 !line.word("cdc-config").isEmpty() && line.toggle("raft-non-voter"),
                 "CDC cannot be enabled on non-voting nodes");
+        for (var name : List.of("auto-vacuum-int", "auto-optimize-int", "changes-keep"))
+            check(line.span(name).isNegative(), "-" + name + " must not be negative");
+        check(line.whole("changes-max-size") < 1 << 20, "-changes-max-size must be at least 1048576 bytes");
     }
 
     private void otlp() {

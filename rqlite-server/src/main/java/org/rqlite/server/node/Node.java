@@ -3,6 +3,7 @@ package org.rqlite.server.node;
 
 import java.io.UncheckedIOException;
 import java.lang.System.Logger.Level;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -27,6 +28,11 @@ import org.rqlite.server.status.NetworkReport;
 import org.rqlite.server.status.ProcessMetrics;
 import org.rqlite.server.status.Program;
 import org.rqlite.server.status.StatusSources;
+import org.rqlite.server.webhook.Webhook;
+import org.rqlite.server.webhook.WebhookConfig;
+import org.rqlite.server.webhook.WebhookConfigException;
+import org.rqlite.server.webhook.WebhookCounters;
+import org.rqlite.store.StoreConfig;
 import org.rqlite.store.StoreException;
 import org.rqlite.store.recovery.Startup;
 import org.rqlite.store.wiring.Store;
@@ -49,6 +55,7 @@ public final class Node implements AutoCloseable {
     private final Store store;
     private final SecurityWatch securityWatch;
     private final Optional<MetricsExport> export;
+    private final Optional<Webhook> webhook;
 
     /// What a node gets from the program that runs it.
     ///
@@ -68,6 +75,7 @@ public final class Node implements AutoCloseable {
         var clock = surroundings.clock();
         clustering = new Clustering(config.formation().with(security.client()), discovery, surroundings.halt(), clock);
         backups = new AutoBackups(config.backups(), surroundings.plugins()::storage, metrics, clock);
+        webhook = webhook(line, metrics);
         Preparation.run(config, security);
 
         var raftAddress = config.addresses().raftAdvertised();
@@ -77,7 +85,7 @@ public final class Node implements AutoCloseable {
         securityWatch = SecurityWatch.start(security);
         try {
             http = surroundings.hosting().servesHttp() ? Optional.of(listen(metrics)) : Optional.empty();
-            store = open(metrics);
+            store = open(metrics, ServerConfig.capture(line, webhook.map(Webhook::config)));
         } catch (RuntimeException e) {
             securityWatch.close();
             export.ifPresent(MetricsExport::close);
@@ -85,6 +93,8 @@ public final class Node implements AutoCloseable {
         }
         if (export.isPresent())
             export.get().start(store.services().cluster().self().id(), metrics);
+        if (webhook.isPresent())
+            webhook.get().start(store.services().cluster().self().id(), store.outbox(), surroundings.halt());
     }
 
     /// Starts a node. The HTTP API answers before the store is open. The store is open when this returns, whether the
@@ -119,6 +129,11 @@ public final class Node implements AutoCloseable {
         }
         backups.start(store, stop::awaitOr);
         http.ifPresent(this::announce);
+        if (!config.upkeep().stopsWhenRemoved()) return;
+        store.whenRemoved(() -> {
+            LOG.log(Level.WARNING, "this node is no member any more, stopping because of -raft-remove-shutdown");
+            stop.request();
+        });
     }
 
     private void announce(HttpServer server) {
@@ -145,6 +160,7 @@ public final class Node implements AutoCloseable {
                 backups) {
             export.ifPresent(MetricsExport::close);
             store.abandon();
+            webhook.ifPresent(Webhook::close);
             clustering.close();
             backups.abandon();
             http.ifPresent(HttpServer::close);
@@ -162,6 +178,8 @@ public final class Node implements AutoCloseable {
         try (securityWatch) {
             clustering.close();
             http.ifPresent(HttpServer::stopQueue); // while this node, or its way to the leader, is whole
+            store.endFeeds();
+            webhook.ifPresent(Webhook::close); // while it can still note what was delivered
             backups.beginStop();
             store.stepDownBeforeStop();
             http.ifPresent(server -> {
@@ -193,6 +211,16 @@ public final class Node implements AutoCloseable {
         }
     }
 
+    private static Optional<Webhook> webhook(CommandLine line, Metrics metrics) {
+        var counters = new WebhookCounters(metrics);
+        try {
+            return WebhookConfig.read(line.word("cdc-config"))
+                    .map(given -> new Webhook(given, Path.of(line.dataFolder()), counters));
+        } catch (WebhookConfigException e) {
+            throw new StartException("failed to create CDC Service", e);
+        }
+    }
+
     private HttpServer listen(Metrics metrics) {
         var program = surroundings.program();
         var sources = new StatusSources(program.version(), surroundings.clock()).sources();
@@ -204,6 +232,7 @@ public final class Node implements AutoCloseable {
         clustering.status().ifPresent(status -> sources.put("disco", status));
         sources.putAll(backups.sources());
         export.ifPresent(status -> sources.put("otlp_metrics", status));
+        webhook.ifPresent(status -> sources.put("cdc", status));
         ProcessMetrics.show(metrics, program);
         SecurityWatch.show(metrics, security);
         var parts = new HttpServer.Parts(
@@ -225,10 +254,10 @@ public final class Node implements AutoCloseable {
         }
     }
 
-    private Store open(Metrics metrics) {
+    private Store open(Metrics metrics, StoreConfig.Capture capture) {
         try {
             var startup = new Startup(
-                    config.store(surroundings.program().version().version(), apiUrl())
+                    config.store(surroundings.program().version().version(), apiUrl(), capture)
                             .with(surroundings.hosting().host()),
                     new Store.Surroundings(
                             surroundings.halt(),

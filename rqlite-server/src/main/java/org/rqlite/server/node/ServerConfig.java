@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.server.node;
 
+import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -17,6 +18,8 @@ import org.rqlite.server.flags.ListenAddress;
 import org.rqlite.server.logging.LogConfig;
 import org.rqlite.server.logging.LogFormat;
 import org.rqlite.server.logging.RaftLogLevel;
+import org.rqlite.server.webhook.WebhookConfig;
+import org.rqlite.store.CaptureWish;
 import org.rqlite.store.StoreConfig;
 
 /// What the command line says, for each part in its own words.
@@ -36,6 +39,8 @@ import org.rqlite.store.StoreConfig;
 /// @param verifyInterval between two comparisons of all nodes' databases; zero for none
 /// @param slowThreshold a request that takes longer is logged; zero for none
 /// @param transactions how long their clients may be silent
+/// @param upkeep what the cluster does by itself
+/// @param transport how the node talks to others
 public record ServerConfig(
         Path dataFolder,
         Optional<String> nodeId,
@@ -51,7 +56,9 @@ public record ServerConfig(
         StoreConfig.Sqlite sqlite,
         Duration verifyInterval,
         Duration slowThreshold,
-        StoreConfig.Transactions transactions) {
+        StoreConfig.Transactions transactions,
+        StoreConfig.Upkeep upkeep,
+        StoreConfig.Transport transport) {
     // what rqlite's library takes for 0
     private static final Duration SNAPSHOT_INTERVAL_UNSET = Duration.ofMinutes(2);
 
@@ -77,7 +84,18 @@ public record ServerConfig(
                 sqlite(line),
                 line.span("verify-interval"),
                 line.span("db-slow-threshold"),
-                new StoreConfig.Transactions(line.span("tx-silence"), line.span("tx-hold"), line.span("tx-idle")));
+                new StoreConfig.Transactions(line.span("tx-silence"), line.span("tx-hold"), line.span("tx-idle")),
+                new StoreConfig.Upkeep(
+                        line.span("auto-vacuum-int"),
+                        line.span("auto-optimize-int"),
+                        line.span("raft-reap-node-timeout"),
+                        line.span("raft-reap-read-only-node-timeout"),
+                        line.toggle("raft-remove-shutdown")),
+                new StoreConfig.Transport(
+                        line.toggle("compress-snap-transport"),
+                        Optional.of(line.word("join-source-ip"))
+                                .filter(ip -> !ip.isEmpty())
+                                .map(InetAddress::ofLiteral)));
     }
 
     /// Opens the discovery mode that a command line asks for, without using the network.
@@ -102,6 +120,17 @@ public record ServerConfig(
         return new BackupFiles(line.word("auto-backup"), line.word("auto-restore"));
     }
 
+    /// What a command line asks to be captured.
+    ///
+    /// @param webhook the settings of `-cdc-config`
+    static StoreConfig.Capture capture(CommandLine line, Optional<WebhookConfig> webhook) {
+        var wish = new CaptureWish(
+                line.span("changes-keep"),
+                webhook.map(WebhookConfig::tableFilter),
+                webhook.filter(given -> !given.rowIdsOnly()).isPresent());
+        return new StoreConfig.Capture(wish, line.whole("changes-max-size"));
+    }
+
     /// The flags that begin with `-extensions`.
     public static StoreConfig.Extensions extensions(CommandLine line) {
         return new StoreConfig.Extensions(
@@ -124,7 +153,7 @@ public record ServerConfig(
     }
 
     /// @param apiUrl where clients reach this node
-    StoreConfig store(String version, String apiUrl) {
+    StoreConfig store(String version, String apiUrl, StoreConfig.Capture capture) {
         var bind = addresses.raftBind();
         var host = bind.host().isEmpty() ? "0.0.0.0" : bind.host();
         return new StoreConfig(
@@ -144,6 +173,9 @@ public record ServerConfig(
                 verifyInterval,
                 slowThreshold,
                 transactions,
+                capture,
+                upkeep,
+                transport,
                 StoreConfig.Host.ownProcess());
     }
 

@@ -32,7 +32,8 @@ record TransferLog(Loads loads) implements Loads {
                 new TransferLog(services.loads()),
                 services.cluster(),
                 services.verification(),
-                services.running());
+                services.running(),
+                services.feeds());
     }
 
     @Override
@@ -82,9 +83,9 @@ record TransferLog(Loads loads) implements Loads {
     }
 
     private static BackupSink counting(AtomicLong bytes, BackupSink sink) {
-        return (piece, offset, length) -> {
+        return sink.behind((piece, offset, length) -> {
             sink.piece(piece, offset, length);
             bytes.addAndGet(length);
-        };
+        });
     }
 }

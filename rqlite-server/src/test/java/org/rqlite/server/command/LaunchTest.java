@@ -108,12 +108,19 @@ class LaunchTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"-compress-snap-transport", "-cdc-config=stdout", "-raft-remove-shutdown"})
-    void whatIsNotBuiltStopsTheStartAndLeavesNothing(String flag) {
+    @ValueSource(
+            strings = {
+                "-auto-vacuum-int=-1s",
+                "-changes-keep=-1s",
+                "-changes-max-size=5",
+                "-join-source-ip=localhost",
+                "-join-source-ip=192.0.2.1"
+            })
+    void aWrongValueStopsTheStartAndLeavesNothing(String flag) {
         var data = temp.resolve("data");
 
         assertThat(launch(flag, data.toString())).isEqualTo(ExitCode.START_FAILED);
-        assertThat(told()).startsWith("fatal: not built yet: " + flag.replaceFirst("=.*", "") + " (");
+        assertThat(told()).startsWith("fatal: " + flag.replaceFirst("=.*", "") + " must ");
         assertThat(told().lines()).hasSize(1);
         assertThat(Files.exists(data)).isFalse();
     }

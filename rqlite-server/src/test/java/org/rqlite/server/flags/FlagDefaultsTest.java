@@ -186,7 +186,7 @@ class FlagDefaultsTest {
         assertThat(cells).hasSize(6);
         assertThat(cells.get(3)).isEqualTo(flag.initial().isEmpty() ? "" : "`" + flag.initial() + "`");
         assertThat(cells.get(4)).isEqualTo(flag.help().replace("|", "\\|"));
-        assertThat(cells.get(5)).matches("works.*|not built yet: .+|no effect: .+");
+        assertThat(cells.get(5)).matches("works.*|no effect: .+");
     }
 
     /// Help is two lines a flag, as Go prints them.

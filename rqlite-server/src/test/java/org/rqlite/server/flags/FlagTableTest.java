@@ -27,7 +27,8 @@ class FlagTableTest {
             cpu-profile mem-profile trace-profile tls1011 http-no-verify node-encrypt join-source-ip expvar pprof on-disk
             on-disk-path on-disk-startup raft-timeout raft-no-freelist-sync compression-size compression-batch
             check log-format db-write-budget disk-reserve verify-interval join-password-file node-tls-mode
-            db-slow-threshold tx-silence tx-hold tx-idle extensions-allow extensions-retire""".split("\\s+")).sorted().toList();
+            db-slow-threshold tx-silence tx-hold tx-idle extensions-allow extensions-retire
+            changes-keep changes-max-size""".split("\\s+")).sorted().toList();
 
     @Test
     void knowsEveryFlagOfRqlite() {

@@ -6,50 +6,8 @@ import static org.rqlite.server.flags.FlagParserTest.parse;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class RemarksTest {
-    @Test
-    void whatIsNotBuiltIsToldInOneLine() {
-        assertThat(Remarks.notBuilt(parse("-raft-remove-shutdown -cdc-config a -bootstrap-expect 3")))
-                .isEqualTo("not built yet: -cdc-config (change data capture),"
-                        + " -raft-remove-shutdown (removing nodes)");
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "-fk",
-                "-cdc-config=",
-                "-otlp-endpoint a:1",
-                "-bootstrap-expect 3",
-                "-raft-non-voter",
-                "-auto-optimize-int 0h",
-                "-auto-optimize-int 24h0m",
-                "-raft-reap-node-timeout 0s"
-            })
-    void valuesThatAskForNothingAreFine(String flags) {
-        assertThat(Remarks.notBuilt(parse(flags))).isEmpty();
-    }
-
-    @Test
-    void everyFlagThatIsNotBuiltStopsTheStart() {
-        var flags = FlagTable.sorted().stream()
-                .filter(flag -> flag.support() instanceof Support.NotBuilt)
-                .toList();
-
-        assertThat(flags).isNotEmpty().allSatisfy(flag -> {
-            var value = switch (flag.type()) {
-                case BOOL -> "true";
-                case INT, UINT -> "77";
-                case DURATION -> "77s";
-                case STRING -> "text";
-            };
-            assertThat(Remarks.notBuilt(parse("-" + flag.name() + "=" + value))).contains("-" + flag.name() + " (");
-        });
-    }
-
     @Test
     void whatHasNoEffectIsToldOnceAFlag() {
         assertThat(Remarks.noMeaning(parse("-raft-no-freelist-sync -on-disk -on-disk=true -fk")))
@@ -84,5 +42,12 @@ class RemarksTest {
                 .isEqualTo("rqlited -disco-config *** -disco-config=*** -disco-key k disco-config d");
         assertThat(LaunchCommand.text(List.of("-join", "https://bob:se@cret@a:1,http://b:2,http://c@d:3", "d")))
                 .isEqualTo("rqlited -join https://***@a:1,http://b:2,http://***@d:3 d");
+    }
+
+    @Test
+    void theLogShowsNeitherPasswordNorTokenOfAWebhook() {
+        assertThat(LaunchCommand.text(List.of(
+                        "-cdc-config=https://me:secret@a/in?token=secret", "-cdc-config", "http://a?secret", "d")))
+                .isEqualTo("rqlited -cdc-config=https://***@a/in?*** -cdc-config http://a?*** d");
     }
 }

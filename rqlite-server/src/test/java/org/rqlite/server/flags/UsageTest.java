@@ -34,8 +34,6 @@ class UsageTest {
 
     @Test
     void marksWhatDoesNotWork() {
-        assertThat(Usage.text())
-                .contains("or the path of a settings file [not built yet]\n")
-                .contains("  -on-disk\n    \tKeep the database on disk [no effect]\n");
+        assertThat(Usage.text()).contains("  -on-disk\n    \tKeep the database on disk [no effect]\n");
     }
 }

@@ -15,6 +15,7 @@ import org.rqlite.server.flags.FlagParser;
 import org.rqlite.server.flags.ParseOutcome;
 import org.rqlite.server.flags.RaftTimes;
 import org.rqlite.server.flags.Validation;
+import org.rqlite.store.StoreConfig;
 
 /// What validation lets pass, every part can be built from: no start fails with an exception instead of a sentence.
 class AcceptedConfigPropertyTest {
@@ -60,7 +61,8 @@ class AcceptedConfigPropertyTest {
             accepted++;
 
             var config = ServerConfig.of(line);
-            var store = config.store("v1", "http://" + config.addresses().httpForOthers(4001));
+            var store =
+                    config.store("v1", "http://" + config.addresses().httpForOthers(4001), StoreConfig.Capture.DEFAULT);
 
             assertThat(config.http().port()).as("%s", words).isBetween(0, 65_535);
             assertThat(config.http().queue().capacity()).as("%s", words).isPositive();

@@ -80,7 +80,7 @@ class MetricsPageTest {
     @Test
     void goesOnWithTheWordsOfTheCommandLine() throws Exception {
         assertThat(get("/debug/vars"))
-                .startsWith("{\n\"cluster\": {")
+                .startsWith("{\n\"cdc.service\": {")
                 .contains("\n\"cmdline\": [\"rqlited\"],\n", "\n\"memstats\": {\"Alloc\":");
     }
 

@@ -53,7 +53,9 @@ public class ServerConfigTest {
                         StoreConfig.Sqlite.DEFAULT,
                         Duration.ofDays(1),
                         Duration.ofSeconds(1),
-                        StoreConfig.Transactions.DEFAULT));
+                        StoreConfig.Transactions.DEFAULT,
+                        StoreConfig.Upkeep.DEFAULT,
+                        StoreConfig.Transport.DEFAULT));
         assertThat(ServerConfig.log(parse("data"))).isEqualTo(LogConfig.DEFAULT);
     }
 
@@ -104,12 +106,14 @@ public class ServerConfigTest {
                         Duration.ofHours(3),
                         Duration.ofMillis(250),
                         new StoreConfig.Transactions(
-                                Duration.ofMillis(15), Duration.ofSeconds(16), Duration.ofMinutes(17))));
+                                Duration.ofMillis(15), Duration.ofSeconds(16), Duration.ofMinutes(17)),
+                        StoreConfig.Upkeep.DEFAULT,
+                        StoreConfig.Transport.DEFAULT));
         assertThat(config.http())
                 .isEqualTo(HttpConfig.of("h", 1, "ha:2")
                         .withAllowOrigin("http://page")
                         .with(config.queue()));
-        assertThat(config.store("v1", "http://ha:2"))
+        assertThat(config.store("v1", "http://ha:2", StoreConfig.Capture.DEFAULT))
                 .isEqualTo(new StoreConfig(
                         Path.of("/data"),
                         new StoreConfig.Identity(Optional.of("n1"), "v1"),
@@ -124,6 +128,9 @@ public class ServerConfigTest {
                         Duration.ofMillis(250),
                         new StoreConfig.Transactions(
                                 Duration.ofMillis(15), Duration.ofSeconds(16), Duration.ofMinutes(17)),
+                        StoreConfig.Capture.DEFAULT,
+                        StoreConfig.Upkeep.DEFAULT,
+                        StoreConfig.Transport.DEFAULT,
                         StoreConfig.Host.ownProcess()));
         assertThat(ServerConfig.log(line)).isEqualTo(new LogConfig(LogFormat.JSON, RaftLogLevel.DEBUG));
     }
@@ -134,7 +141,8 @@ public class ServerConfigTest {
 
         assertThat(config.formation().self().voter()).isFalse();
         assertThat(config.formation().targets()).hasSize(1);
-        assertThat(config.store("v", "u").forming()).isEqualTo(new StoreConfig.Forming(false, 0, List.of("a:1")));
+        assertThat(config.store("v", "u", StoreConfig.Capture.DEFAULT).forming())
+                .isEqualTo(new StoreConfig.Forming(false, 0, List.of("a:1")));
     }
 
     @Test
@@ -152,7 +160,10 @@ public class ServerConfigTest {
     void anEmptyHostListensEverywhere() {
         var config = ServerConfig.of(parse("-raft-addr :4002 -http-addr :4001 d"));
 
-        assertThat(config.store("v", "u").addresses().bindHost()).isEqualTo("0.0.0.0");
+        assertThat(config.store("v", "u", StoreConfig.Capture.DEFAULT)
+                        .addresses()
+                        .bindHost())
+                .isEqualTo("0.0.0.0");
         assertThat(config.http().host()).isEmpty();
     }
 
