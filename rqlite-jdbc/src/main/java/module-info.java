@@ -9,6 +9,7 @@ module org.rqlite.jdbc {
     requires static org.jspecify;
 
     exports org.rqlite.jdbc;
+    exports org.rqlite.jdbc.change;
     // an embedded node has the same JDBC objects over a transport of its own
     exports org.rqlite.jdbc.settings to
             org.rqlite.embedded;

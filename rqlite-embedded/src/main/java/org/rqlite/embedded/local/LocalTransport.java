@@ -10,6 +10,7 @@ import org.rqlite.jdbc.settings.Setting;
 import org.rqlite.jdbc.settings.Settings;
 import org.rqlite.jdbc.transport.Call;
 import org.rqlite.jdbc.transport.Exchange;
+import org.rqlite.jdbc.transport.Follower;
 import org.rqlite.jdbc.transport.Limits;
 import org.rqlite.jdbc.transport.NodeTransaction;
 import org.rqlite.jdbc.transport.Transport;
@@ -53,6 +54,11 @@ final class LocalTransport implements Transport {
     @Override
     public NodeTransaction transaction(NodeTransaction.Mode mode, long lastInsertId) {
         return new LocalTransaction(client, this::limits, mode, lastInsertId);
+    }
+
+    @Override
+    public String follow(Follower follower) throws SQLException {
+        return new LocalFeed(client, follower).run();
     }
 
     private Limits limits(Duration timeout) {

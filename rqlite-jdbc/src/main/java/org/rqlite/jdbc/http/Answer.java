@@ -245,14 +245,14 @@ final class Answer {
         json.beginArray();
         for (var i = 0; i < width; i++) {
             if (!json.hasItem()) throw new MalformedJsonException("a value for each column");
-            row[i] = json.atObject() ? readBlob() : json.scalar();
+            row[i] = json.atObject() ? readBlob(json) : json.scalar();
             if (row[i] instanceof Boolean) throw new MalformedJsonException("a value of SQLite");
         }
         if (json.hasItem()) throw new MalformedJsonException("a column for each value");
         return row;
     }
 
-    private byte[] readBlob() throws IOException {
+    static byte[] readBlob(JsonReader json) throws IOException {
         json.beginObject();
         if (!json.hasMember() || !json.name().equals("blob")) throw new MalformedJsonException("a blob");
         var base64 = json.string();

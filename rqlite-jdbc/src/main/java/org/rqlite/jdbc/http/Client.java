@@ -57,6 +57,11 @@ final class Client {
         return onlyReads && settings.readsLocally();
     }
 
+    /// The first node that has not failed.
+    Address any() {
+        return nodes.any();
+    }
+
     /// The node that a write would go to now.
     Address chosen() {
         return nodes.leader();
@@ -150,6 +155,10 @@ final class Client {
         LOG.log(System.Logger.Level.DEBUG, "a node has failed address={0} cause={1}", node, cause);
         nodes.failed(node);
         if (!(cause instanceof Refusal)) links.forget(node);
+    }
+
+    String headers() {
+        return headers;
     }
 
     /// The headers of a request that has a key.

@@ -16,6 +16,7 @@ import org.rqlite.jdbc.settings.Setting;
 import org.rqlite.jdbc.settings.Settings;
 import org.rqlite.jdbc.transport.Call;
 import org.rqlite.jdbc.transport.Exchange;
+import org.rqlite.jdbc.transport.Follower;
 import org.rqlite.jdbc.transport.Limits;
 import org.rqlite.jdbc.transport.NodeTransaction;
 import org.rqlite.jdbc.transport.Transport;
@@ -106,6 +107,11 @@ public final class HttpTransport implements Transport {
     @Override
     public NodeTransaction transaction(NodeTransaction.Mode mode, long lastInsertId) {
         return new HttpTransaction(client, this::limits, new HttpTransaction.Beginning(mode, lastInsertId, parameters));
+    }
+
+    @Override
+    public String follow(Follower follower) throws SQLException {
+        return new FeedExchange(client, follower).run();
     }
 
     private Limits limits(Duration timeout) {

@@ -62,6 +62,11 @@ public final class RqliteConnection implements Connection, ConnectionRefusals, U
         this.user = user;
     }
 
+    /// The way to the database, for a feed that has this connection to itself.
+    public Transport transport() {
+        return transport;
+    }
+
     /// Sends a call with the state of this connection. Every statement takes this way.
     ///
     /// @param started is told the exchange before it runs, so that it can be cancelled

@@ -14,6 +14,12 @@ public interface Transport extends AutoCloseable {
     /// @param lastInsertId what `last_insert_rowid()` starts with
     NodeTransaction transaction(NodeTransaction.Mode mode, long lastInsertId);
 
+    /// Tells the changes of one node for as long as it serves them.
+    ///
+    /// @return why they cannot go on from the follower's position
+    /// @throws java.sql.SQLTransientException if another call may succeed
+    String follow(Follower follower) throws SQLException;
+
     /// For how long after its first failure a call is tried again; zero means never.
     Duration failoverTimeout();
 
