@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.rqlite.it.Distribution;
 import org.rqlite.it.TestNode;
+import org.rqlite.it.cluster.ClusterSpec;
 import org.rqlite.it.cluster.ReadLevel;
 import org.rqlite.it.cluster.TestCluster;
 import org.rqlite.it.jdbc.LossyProxy;
@@ -150,6 +151,27 @@ class ShellFailoverIT {
             recent.launchWith("-join", old.raft()).awaitReady();
             assertThat(Rqlite.at(folder, recent.api()).ok("INSERT INTO t VALUES (1, 2)", "SELECT count(*) AS n FROM t"))
                     .isEqualTo("n\n5\n");
+        }
+    }
+
+    @Test
+    void followsTheChangesOfATableThroughAKilledLeader() {
+        try (var cluster = TestCluster.start(ClusterSpec.of(3).with("-changes-keep=1h"));
+                var terminal = new Tmux(Rqlite.at(folder, cluster.leader().api())
+                        .with("-a", cluster.followers().getFirst().api()))) {
+            var leader = cluster.leader();
+            terminal.enter(".changes follow t").await("Following the changes after");
+            leader.execute(
+                    "CREATE TABLE t(a); CREATE TABLE u(a); INSERT INTO u VALUES('hidden'); INSERT INTO t VALUES(1.0)");
+            terminal.await("CREATE TABLE t(a)", "INSERT t {\"a\":1.0}");
+
+            cluster.crash(leader);
+            cluster.awaitLeaderOtherThan(leader).execute("UPDATE t SET a = 'two'");
+
+            assertThat(terminal.await("UPDATE t {\"a\":1.0} -> {\"a\":\"two\"}").screen())
+                    .containsOnlyOnce("INSERT t")
+                    .doesNotContain("hidden");
+            terminal.press("C-c").enter(".changes").await("off");
         }
     }
 }

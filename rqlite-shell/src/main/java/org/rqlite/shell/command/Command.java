@@ -14,7 +14,7 @@ public enum Command {
     BLOBARRAY("[on|off]", "Show BLOBs as arrays of bytes"),
     BOOT("FILE", "Replace the data of a single node with FILE"),
     CANCEL("ID", "Stop a request that .running lists"),
-    CHANGES("[on|off]", "Show the last inserted rowid after each write"),
+    CHANGES("[on|off|follow] [TABLE...]", "Show each write's rowid, or follow all changes"),
     CONSISTENCY("[none|weak|linearizable|strong]", "Show or set the consistency level of reads"),
     DUMP("FILE [TABLE,...]", "Write the database or some tables as SQL text"),
     EXIT("", "Leave the shell"),

@@ -25,6 +25,7 @@ import org.rqlite.shell.value.Value;
 /// Carries out one statement or command.
 final class Interpreter {
     private final Shell shell;
+    private final Parts parts;
     private final Screen screen;
     private final Interrupt interrupt;
     private final Settings settings;
@@ -40,6 +41,7 @@ final class Interpreter {
 
     Interpreter(Shell shell, Parts parts) {
         this.shell = shell;
+        this.parts = parts;
         screen = parts.screen();
         interrupt = parts.interrupt();
         settings = parts.settings();
@@ -69,8 +71,8 @@ final class Interpreter {
 
     private void command(Command command, Words arguments) {
         switch (command) {
-            case BAIL, BLOBARRAY, CHANGES, FORCEWRITES, PAGER, TIMER, CONSISTENCY, MODE ->
-                set(command, arguments.last());
+            case BAIL, BLOBARRAY, FORCEWRITES, PAGER, TIMER, CONSISTENCY, MODE -> set(command, arguments.last());
+            case CHANGES -> changes(arguments);
             case SHOW -> show();
             case OUTPUT -> results.redirect(arguments.last());
             case TABLES -> schema("SELECT name FROM sqlite_master WHERE type = 'table' %s ORDER BY name", arguments);
@@ -137,6 +139,15 @@ final class Interpreter {
         } else {
             results.show(query, sink -> database.query(query, sink));
         }
+    }
+
+    private void changes(Words arguments) {
+        if (!arguments.rest().matches("(?i)follow(\\s.*)?")) {
+            set(Command.CHANGES, arguments.last());
+            return;
+        }
+        arguments.next();
+        new FollowCommand(parts, arguments).run();
     }
 
     private void set(Command command, String value) {

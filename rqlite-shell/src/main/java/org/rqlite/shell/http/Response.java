@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.ProtocolException;
+import java.util.Arrays;
 import java.util.Objects;
 import org.rqlite.shell.failure.Failure;
 import org.rqlite.shell.failure.ShellException;
@@ -20,6 +21,7 @@ import org.rqlite.shell.value.Value;
 /// The first piece of the body comes with the head, so a short answer is complete before anything of it is shown.
 public final class Response extends InputStream {
     private static final int PIECE_BYTES = 256 << 10;
+    private static final int FEED_PIECE_BYTES = 16 << 10;
     private static final int DOCUMENT_BYTES_MAX = 16 << 20;
     private static final int MESSAGE_BYTES_MAX = 2000;
 
@@ -46,12 +48,19 @@ public final class Response extends InputStream {
     }
 
     private byte[] nextPiece() throws IOException {
-        var bytes = body.readNBytes(PIECE_BYTES);
+        var isFeed = header("Content-Type").startsWith("text/event-stream");
+        var bytes = isFeed ? arrived() : body.readNBytes(PIECE_BYTES);
         received += bytes.length;
-        ended = bytes.length < PIECE_BYTES;
+        ended = isFeed ? bytes.length == 0 : bytes.length < PIECE_BYTES;
         if (ended) body.close();
         if (ended && status == 200 && received < size()) throw new EOFException("the connection was closed");
         return bytes;
+    }
+
+    /// What has come so far, and one byte at least unless the body has ended.
+    private byte[] arrived() throws IOException {
+        var bytes = new byte[FEED_PIECE_BYTES];
+        return Arrays.copyOf(bytes, Math.max(0, body.read(bytes)));
     }
 
     public int status() {
