@@ -122,6 +122,25 @@ scenario("a million rows leave the page responsive", "#query", async (page) => {
   assert(ScriptDuration < 1 && JSHeapUsedSize < 20e6 && Nodes < 10_000, `${[ScriptDuration, JSHeapUsedSize, Nodes]}`);
 });
 
+scenario("a developer watches changes, and misses none during a pause", "#changes", async (page) => {
+  await sees(page, "Following the changes");
+  await sql(`CREATE TABLE live (a, b); INSERT INTO live VALUES ('${MARKUP}', 9007199254740993)`);
+  await sees(page, `a='${MARKUP}', b=9007199254740993`);
+
+  await press(page, "Pause");
+  await sql("UPDATE live SET a = x'ff', b = 1.0; DROP TABLE live");
+  await press(page, "Resume");
+
+  await sees(page, "a=x'ff', b=1.0");
+  await screenshot(page, "changes");
+  assert.deepEqual(await page.getByLabel("Changes", { exact: true }).locator("td:nth-child(3)").allTextContents(), [
+    "SCHEMA",
+    "UPDATE",
+    "INSERT",
+    "SCHEMA",
+  ]);
+});
+
 scenario(
   "an operator cancels a request of another node and sees statements without values",
   "#activity",
@@ -191,7 +210,7 @@ scenario(
     await eventually(async () => JSON.stringify(await api("/db/running")).includes("RECURSIVE"));
     await press(page, "Cancel");
     await sees(page, "cancelled by its client");
-    assert.deepEqual(await tabs(page), ["Data", "Query"]);
+    assert.deepEqual(await tabs(page), ["Data", "Query", "Changes"]);
   },
   "reader",
 );
@@ -232,6 +251,7 @@ scenario("every page fits a narrow window, and the theme is remembered", "", asy
     Cluster: "Follower",
     Data: "Rows 1 to",
     Query: "Explain",
+    Changes: "Nothing has changed",
     Activity: "Nothing is running",
     Backup: "direct link",
   })) {

@@ -12,7 +12,7 @@ export const ROOT = origin + pathname;
 export function refusal(status, body) {
   if (status === 401) return new Error("You do not have the permission for this.");
   const text = body.startsWith('{"') ? JSON.parse(body).error : !body.startsWith("<") && body.trim();
-  return new Error(text || `The request failed with status ${status}.`);
+  return new Error(text || `The request failed with status ${status}.`, { cause: status });
 }
 
 /** @type {(path: string, options?: RequestInit) => Promise<Response>} */

@@ -3,6 +3,7 @@
 import { activityPage } from "./activity.js";
 import { get, ROOT } from "./api.js";
 import { backupPage } from "./backup.js";
+import { changesPage } from "./changes.js";
 import { clusterPage } from "./cluster.js";
 import { dataPage } from "./data.js";
 import { button, failure, h, notice, stored, update } from "./dom.js";
@@ -23,6 +24,7 @@ function allowedPages({ may }) {
     { name: "Cluster", create: clusterPage, allowed: may("status") },
     { name: "Data", create: dataPage, allowed: may("query") },
     { name: "Query", create: queryPage, allowed: may("query") },
+    { name: "Changes", create: changesPage, allowed: may("query") },
     { name: "Activity", create: activityPage, allowed: may("status", "query") },
     { name: "Backup", create: backupPage, allowed: may("backup") || may("load") },
   ].filter((page) => page.allowed);

@@ -6,10 +6,13 @@
 
 export const SHOWN_MAX = 2000;
 
-/** @param {string} text a response of /db/statements */
-export function parseExactly(text) {
+/**
+ * @param {string} text a response in the exact form
+ * @param {(holder: unknown) => boolean} holdsValues by default, rows are arrays
+ */
+export function parseExactly(text, holdsValues = Array.isArray) {
   return JSON.parse(text, function (_, value, /** @type {{source?: string}} */ { source } = {}) {
-    if (typeof value !== "number" || !Array.isArray(this)) return value;
+    if (typeof value !== "number" || !holdsValues(this)) return value;
     if (!source) throw new Error("This browser is too old to show numbers exactly. Please update it.");
     return String(value) === source ? value : { number: source };
   });

@@ -48,7 +48,7 @@ class ConsoleIT {
         var users = Files.writeString(folder.resolve("users.json"), USERS).toString();
         // the leader stays, however busy the browser keeps the machine
         var patient = ClusterSpec.of(3).with("-raft-heartbeat-timeout", "5s", "-raft-election-timeout", "5s");
-        try (var cluster = TestCluster.start(patient.with("-auth", users, "-join-as", "admin"))) {
+        try (var cluster = TestCluster.start(patient.with("-auth", users, "-join-as", "admin", "-changes-keep=1h"))) {
             var nodes = cluster.nodes().stream()
                     .map(node -> "{\"id\":\"%s\",\"url\":\"http://%s\",\"pid\":%d}"
                             .formatted(node.id(), node.api(), node.pid()))
