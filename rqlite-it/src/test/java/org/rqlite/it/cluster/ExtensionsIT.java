@@ -15,9 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.rqlite.it.TestNode;
 import org.rqlite.testkit.Eventually;
 import org.rqlite.testkit.TestExtensions;
-/// differ.
 
-/// The flags `-extensions-…` on real nodes, with sqlite-vec and with an extension that tries to make them
+/// The flags `-extensions-…` on real nodes, with sqlite-vec and an extension that tries to make them differ.
 class ExtensionsIT {
     private static final String NEAREST =
             "SELECT rowid, kind, note FROM v WHERE e MATCH '[7.2, 1]' AND k = 2 ORDER BY distance";
