@@ -129,8 +129,8 @@ public final class LogTail {
             length = tail.length;
             sound = tail.soundBytes();
         }
-        if (sound == length) return 0;
-        ForcedFile.cut(segment, sound);
+        if (sound == length) ForcedFile.force(segment); // Ratis confirms whatever it finds there
+        else ForcedFile.cut(segment, sound);
         return length - sound;
     }
 

@@ -446,7 +446,7 @@ public final class RaftNode implements AutoCloseable {
                             },
                             resolver,
                             filter,
-                            List.of(new EarlyElectionCalls(election), batching),
+                            List.of(new EarlyElectionCalls(election), batching, new ForcedConfirmations(state)),
                             parts.peers().service(),
                             appenders,
                             () -> apply.clean().index(),
