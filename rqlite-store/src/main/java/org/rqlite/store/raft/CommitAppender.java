@@ -34,6 +34,8 @@ final class CommitAppender extends GrpcLogAppender {
     private volatile boolean spare;
     private volatile long batchEndNanos = System.nanoTime(); // written by the appender's thread
     private volatile long readEndNanos = System.nanoTime();
+    private long unconfirmed =
+            -1; // the index that waited for a lost reply at the last heartbeat; the appender's thread
 
     /// @param after how long a follower may not know of a commit
     CommitAppender(
@@ -81,6 +83,7 @@ final class CommitAppender extends GrpcLogAppender {
         if (!heartbeat && isGathering() && !shouldSendAppendEntries()) return null; // nothing to send yet
         var atOnce = asked;
         asked = false; // before the commit index is read, so that who asks later is not forgotten
+        if (getHeartbeatWaitTimeMs() <= 0) makeUpForLostReply();
         var request = super.newAppendEntriesRequest(callId, heartbeat);
         if (request != null) {
             if (request.getEntriesCount() > 0)
@@ -123,6 +126,23 @@ final class CommitAppender extends GrpcLogAppender {
         var isRepeated =
                 requestFirstIndex == RaftLog.INVALID_LOG_INDEX && wanted.getAndSet(replyNextIndex) == replyNextIndex;
         return isRepeated ? replyNextIndex : super.getNextIndexForInconsistency(requestFirstIndex, replyNextIndex);
+    }
+
+    /// Ratis learns how far a follower is from its replies to entries alone. If the last reply is lost, commits
+    /// and changes of leaders or members wait for the next write, which a new leader never takes. A follower has
+    /// what it knows to be committed. An entry beyond that is sent again after two heartbeats, since at the first
+    /// one its reply may just be arriving.
+    private void makeUpForLostReply() {
+        var sent = getFollower().getNextIndex() - 1;
+        if (getFollower().getCommitIndex() == sent && getFollower().updateMatchIndex(sent))
+            getLeaderState().onFollowerSuccessAppendEntries(getFollower());
+        var waits = sent > Math.max(getFollower().getMatchIndex(), getRaftLog().getLastCommittedIndex())
+                && !hasPendingDataRequests()
+                && !super.hasAppendEntries()
+                && isAnswering();
+        var isLost = waits && sent == unconfirmed;
+        unconfirmed = waits && !isLost ? sent : -1;
+        if (isLost) getFollower().setNextIndex(sent);
     }
 
     private boolean isGathering() {
