@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /// Reads the parts of schema statements that SQLite's pragmas do not tell.
 public final class SchemaText {
@@ -73,6 +74,14 @@ public final class SchemaText {
         for (var i = 1; i < tokens.size(); i++)
             if (tokens.get(i - 1).is(keyword)) names.add(tokens.get(i).name().toLowerCase(Locale.ROOT));
         return names;
+    }
+
+    /// Everything in an expression that may be a name, in lower case.
+    public static Set<String> names(String sql) {
+        return tokens(sql).stream()
+                .filter(Token::isName)
+                .map(token -> token.name().toLowerCase(Locale.ROOT))
+                .collect(Collectors.toSet());
     }
 
     /// An expression for the default of a column, in which SQLite takes a name for a text.

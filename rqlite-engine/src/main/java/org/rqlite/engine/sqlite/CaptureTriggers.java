@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -20,6 +21,7 @@ final class CaptureTriggers {
     private static final System.Logger LOG = System.getLogger(CaptureTriggers.class.getName());
     private static final Set<String> BUILT_IN_MODULES =
             Set.of("fts3", "fts4", "fts4aux", "fts3tokenize", "fts5", "fts5vocab", "rtree", "rtree_i32", "dbstat");
+    private static final String REPLACEMENT_CHARACTER = Character.toString(0xFFFD);
     private static final Pattern SHADOW = Pattern.compile(SchemaFacts.SHADOW_SUFFIX);
 
     private final SqliteConnection connection;
@@ -62,7 +64,7 @@ final class CaptureTriggers {
             else connection.run("DROP TRIGGER temp." + row.getFirst());
         }
         for (var table : tables) if (!present.contains(table.triggerPrefix())) create(table);
-        return tables;
+        return tables.stream().map(table -> table(table.id())).toList();
     }
 
     /// Forgets the earlier forms of tables. No transaction may be open, and no note may wait.
@@ -84,35 +86,50 @@ final class CaptureTriggers {
     }
 
     private List<List<String>> ours(String type) {
-        return TableLayout.rows(
+        return SavedTable.rows(
                 connection,
                 "SELECT name, tbl_name FROM temp.sqlite_schema WHERE type = '" + type + "' AND name GLOB '"
                         + SchemaText.CAPTURE_PREFIX + "*'");
     }
 
     private CapturedTable read(CapturedTable.Source source) {
-        var table = new CapturedTable(++lastId, source, TableLayout.read(connection, source.name(), source.indexes()));
+        var layout = TableLayout.read(connection, source.name(), source.indexes());
+        var isGarbled = layout.fields().stream().anyMatch(field -> field.name().contains(REPLACEMENT_CHARACTER));
+        var table = new CapturedTable(++lastId, source, layout, isGarbled ? "the name of a column is not UTF-8" : "");
         byId.put(table.id(), table);
         return table;
     }
 
-    // a loaded file may hold a table that no SQL text can name; all nodes fail alike, and must not end over it
+    // all nodes fail alike, and must not end over it
     private void create(CapturedTable table) {
+        var obstacle = tryCreate(table);
+        if (obstacle.isEmpty()) return;
+        drop(table.source().name());
+        var reduced = table.reduced(obstacle.get());
+        bySource.put(reduced.source(), reduced);
+        byId.put(reduced.id(), reduced);
+        // a loaded file may hold a table that no SQL text can name
+        tryCreate(reduced)
+                .ifPresent(error -> LOG.log(
+                        System.Logger.Level.ERROR,
+                        "cannot capture the changes of a table, table="
+                                + table.source().name() + " error=" + error));
+    }
+
+    private Optional<String> tryCreate(CapturedTable table) {
         connection.run(Notes.definition(table.width()));
         try {
             table.triggers().forEach(connection::run);
+            return Optional.empty();
         } catch (SqliteException e) {
             if (e.primaryCode() == ResultCodes.INTERRUPT
                     || ResultCodes.broken(e).isPresent()) throw e;
-            LOG.log(
-                    System.Logger.Level.ERROR,
-                    () -> "cannot capture all changes of a table, table="
-                            + table.source().name() + " error=" + e.getMessage());
+            return Optional.of(String.valueOf(e.getMessage()));
         }
     }
 
     private List<CapturedTable.Source> sources(CaptureRules rules) {
-        var all = TableLayout.rows(
+        var all = SavedTable.rows(
                         connection,
                         "SELECT type, name, tbl_name, sql, type = 'table' AND rootpage = 0 FROM main.sqlite_schema WHERE sql NOT NULL"
                                 + " UNION ALL SELECT type, name, tbl_name, sql, 0 FROM temp.sqlite_schema WHERE type = 'trigger'"

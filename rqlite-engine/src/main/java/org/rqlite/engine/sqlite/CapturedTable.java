@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.engine.sqlite;
 
-import static org.rqlite.engine.sqlite.TableLayout.quoted;
+import static org.rqlite.engine.sqlite.SqlDump.quoted;
 
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.rqlite.engine.sql.SchemaText;
@@ -42,17 +45,19 @@ final class CapturedTable {
             boolean referenced,
             boolean alwaysProbes) {}
 
-    CapturedTable(int id, Source source, TableLayout layout) {
+    /// @param obstacle why only its rowids can be noted; usually empty
+    CapturedTable(int id, Source source, TableLayout layout, String obstacle) {
         this.id = id;
         this.source = source;
         this.layout = layout;
         rowid = layout.rowid();
         identity = rowid.map(name -> List.of(new Term(name, Optional.empty(), "")))
                 .or(() -> layout.primary().map(UniqueKey::terms).filter(terms -> terms.size() <= Notes.KEY_COLUMNS_MAX))
+                .filter(_ -> obstacle.isEmpty())
                 .orElse(List.of());
         var stored =
                 layout.fields().stream().filter(Field::stored).map(Field::name).toList();
-        hasValues = source.values() && stored.size() <= Notes.WIDTH_MAX;
+        hasValues = source.values() && obstacle.isEmpty() && stored.size() <= Notes.WIDTH_MAX;
         noted = List.copyOf(
                 hasValues
                         ? stored
@@ -60,11 +65,17 @@ final class CapturedTable {
                                 .flatMap(term -> term.field().stream())
                                 .map(Field::name)
                                 .toList());
-        if (identity.isEmpty())
+        if (!obstacle.isEmpty()) error = "the values and the rows that REPLACE deletes are missing: " + obstacle;
+        else if (identity.isEmpty())
             error = "the rowid or key of the table cannot be read, so rows that REPLACE deletes are missing";
         else if (hasValues != source.values()) error = "the table has more than " + Notes.WIDTH_MAX + " columns";
         else error = "";
         replacedQuery = identity.isEmpty() ? "" : replacedSql();
+    }
+
+    /// The same table with the simplest triggers, which note rowids alone.
+    CapturedTable reduced(String obstacle) {
+        return new CapturedTable(id, source, layout, obstacle);
     }
 
     int id() {
@@ -128,22 +139,45 @@ final class CapturedTable {
 
     /// `REPLACE` fires no delete trigger, so the rows that collide with the new one are noted beforehand.
     private String probes(String exception) {
-        var probes = new StringBuilder(rowid.isPresent() ? lookUp(Notes.PROBED, is("NEW") + exception) : "");
+        var probes = new LinkedHashSet<String>();
+        if (rowid.isPresent()) probes.add(lookUp(Notes.PROBED, is("NEW") + exception));
         for (var key : layout.keys()) {
-            var collides = all(key.terms(), term -> term.sql() + " = " + newValue(term, key) + term.collation());
-            probes.append(lookUp(Notes.PROBED, "(" + key.condition() + ") AND " + collides + exception));
+            for (var values : List.<Function<Field, String>>of(CapturedTable::newValue, this::withNextRowid)) {
+                var collides =
+                        all(key.terms(), term -> term.sql() + " = " + newValue(term, key, values) + term.collation());
+                probes.add(lookUp(Notes.PROBED, "(" + key.condition() + ") AND " + collides + exception));
+            }
         }
-        return probes.toString();
+        return String.join("", probes);
     }
 
-    // SQLite computes a generated column of NEW only from the columns that the trigger names
-    private String newValue(Term term, UniqueKey key) {
+    /// The value of a term for the new row. The columns of `NEW` have no affinity, so empty selections from the
+    /// table lend them theirs: a scalar subquery has the affinity of its last part, and a subquery in `FROM` has
+    /// the collation of its first.
+    private String newValue(Term term, UniqueKey key, Function<Field, String> value) {
         if (term.field().filter(field -> !field.generated()).isPresent())
             return newValue(term.field().orElseThrow());
-        var row = layout.fields().stream()
-                .map(field -> newValue(field) + " AS " + quoted(field.name()))
-                .collect(Collectors.joining(", "));
-        return "(SELECT " + term.sql() + " FROM (SELECT " + row + ") WHERE " + key.condition() + ")";
+        var used = SchemaText.names(term.sql() + " " + key.condition());
+        var none = from() + " WHERE 0";
+        var names = new StringJoiner(", ");
+        var values = new StringJoiner(", ");
+        // all of them, because SQLite computes a generated column of NEW only from those that the trigger names
+        for (var field : layout.fields()) {
+            names.add(quoted(field.name()));
+            values.add(
+                    used.contains(field.name().toLowerCase(Locale.ROOT))
+                            ? "(SELECT " + value.apply(field) + " UNION ALL SELECT " + quoted(field.name()) + none + ")"
+                            : newValue(field));
+        }
+        return "(SELECT " + term.sql() + " FROM (SELECT " + names + none + " UNION ALL SELECT " + values
+                + " LIMIT 1) WHERE " + key.condition() + ")";
+    }
+
+    // a rowid that SQLite has yet to choose is -1
+    private String withNextRowid(Field field) {
+        if (!field.isRowid()) return newValue(field);
+        var name = quoted(field.name());
+        return "iif(NEW." + name + " = -1, (SELECT max(" + name + ") + 1" + from() + "), NEW." + name + ")";
     }
 
     private static String newValue(Field field) {

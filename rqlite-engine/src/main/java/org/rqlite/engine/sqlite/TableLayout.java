@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.engine.sqlite;
 
+import static org.rqlite.engine.sqlite.SavedTable.rows;
+import static org.rqlite.engine.sqlite.SqlDump.quoted;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.rqlite.engine.sql.SchemaText;
 
@@ -21,7 +23,8 @@ record TableLayout(List<Field> fields, List<UniqueKey> keys, Optional<UniqueKey>
     private static final String EXPRESSION = "-2";
 
     /// @param fallback the default that `REPLACE` puts in the place of a forbidden NULL; empty if there is none
-    record Field(String name, boolean stored, boolean generated, String fallback) {}
+    /// @param isRowid whether it is the `INTEGER PRIMARY KEY`
+    record Field(String name, boolean stored, boolean generated, String fallback, boolean isRowid) {}
 
     /// @param field empty for an expression
     record Term(String sql, Optional<Field> field, String collation) {}
@@ -33,17 +36,23 @@ record TableLayout(List<Field> fields, List<UniqueKey> keys, Optional<UniqueKey>
     ///
     /// @param indexes the statements of its indexes, by name
     static TableLayout read(SqliteConnection connection, String table, Map<String, String> indexes) {
+        var listed = rows(connection, "PRAGMA main.index_list(" + quoted(table) + ")");
+        var keyIsRowid = listed.stream().noneMatch(index -> index.get(3).equals("pk"));
         var fields = new TreeMap<String, Field>();
         for (var row : rows(connection, "PRAGMA main.table_xinfo(" + quoted(table) + ")")) {
             var fallback = row.get(3).equals("1") && !row.get(4).isEmpty() ? SchemaText.defaultValue(row.get(4)) : "";
             fields.put(
                     row.get(1),
                     new Field(
-                            row.get(1), !row.get(6).equals(VIRTUAL), !row.get(6).equals("0"), fallback));
+                            row.get(1),
+                            !row.get(6).equals(VIRTUAL),
+                            !row.get(6).equals("0"),
+                            fallback,
+                            keyIsRowid && row.get(5).equals("1")));
         }
         var keys = new TreeMap<String, UniqueKey>();
         var primary = Optional.<UniqueKey>empty();
-        for (var index : rows(connection, "PRAGMA main.index_list(" + quoted(table) + ")")) {
+        for (var index : listed) {
             if (!index.get(2).equals("1")) continue;
             var parts = rows(connection, "PRAGMA main.index_xinfo(" + quoted(index.get(1)) + ")");
             if (parts.isEmpty()) continue; // its name is not UTF-8
@@ -72,21 +81,5 @@ record TableLayout(List<Field> fields, List<UniqueKey> keys, Optional<UniqueKey>
                 .filter(name -> primary.isEmpty()
                         && fields.stream().noneMatch(field -> field.name().equalsIgnoreCase(name)))
                 .findFirst();
-    }
-
-    /// All rows of a statement as texts; NULL is the empty text.
-    static List<List<String>> rows(SqliteConnection connection, String sql) {
-        var rows = new ArrayList<List<String>>();
-        try (var statement = connection.prepare(sql)) {
-            while (statement.step())
-                rows.add(IntStream.range(0, statement.columnCount())
-                        .mapToObj(column -> Texts.fromUtf8(statement.columnBytes(column)))
-                        .toList());
-        }
-        return rows;
-    }
-
-    static String quoted(String name) {
-        return '"' + name.replace("\"", "\"\"") + '"';
     }
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.engine.sqlite;
 
+import static org.rqlite.engine.sqlite.SqlDump.quoted;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -91,10 +93,6 @@ record TableRows(String name, List<Key> keys, List<String> columns) {
             }
         }
         return texts;
-    }
-
-    private static String quoted(String name) {
-        return '"' + name.replace("\"", "\"\"") + '"';
     }
 
     /// The key of the row that a statement stands on.

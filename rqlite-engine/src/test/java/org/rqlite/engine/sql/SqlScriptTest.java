@@ -3,6 +3,7 @@ package org.rqlite.engine.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -162,8 +163,8 @@ class SqlScriptTest {
             })
     void findsTraits(String sql, Feature feature) {
         assertThat(only(sql).features())
-                .filteredOn(one -> one != Feature.NAMES_LOCAL_TABLE && one != Feature.REPLACES)
-                .containsExactly(feature);
+                .filteredOn(one -> one != Feature.NAMES_LOCAL_TABLE)
+                .hasSameElementsAs(sql.contains("REPLACE ") ? List.of(feature, Feature.REPLACES) : List.of(feature));
     }
 
     @ParameterizedTest

@@ -82,6 +82,46 @@ class CaptureTest {
                         "VACUUM");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            b INT                                  | 1     | (lower(a)) WHERE b = '1'
+            b TEXT                                 | 1     | (lower(a)) WHERE b = 1
+            b TEXT                                 | x'00' | (lower(a), typeof(b))
+            b INT                                  | 'abc' | (lower(a), b > '5', upper(b))
+            b REAL                                 | 1     | (lower(a), b IN ('1', '2'), b / 2)
+            b                                      | 1     | (lower(a), b = '1')
+            b TEXT COLLATE NOCASE                  | 'x'   | (lower(a)) WHERE "B" = 'X'
+            b COLLATE NOCASE NOT NULL DEFAULT x    | NULL  | (lower(a)) WHERE b = 'X'
+            b INT NOT NULL DEFAULT '1'             | NULL  | (lower(a)) WHERE b = 1
+            b INT, c TEXT AS (b + 1)               | 1     | (lower(a)) WHERE c = 2
+            b INT, c AS (b = '1')                  | 1     | (c)
+            b INTEGER PRIMARY KEY                  | NULL  | (lower(a)) WHERE b > 0
+            b INTEGER PRIMARY KEY NOT NULL         | NULL  | (b > 0)
+            b                                      | 1     | (lower(a)) WHERE rowid > 0
+            """)
+    void aReplacedRowIsFoundThroughAnyExpressionOfAnIndex(String columns, String value, String index) {
+        changesOf(
+                "CREATE TABLE t(a, " + columns + ")",
+                "CREATE UNIQUE INDEX i ON t" + index,
+                "CREATE UNIQUE INDEX guarded ON t(a ->> 'key') WHERE json_valid(a)",
+                "REPLACE INTO t VALUES('A', " + value + ")");
+
+        assertThat(changesOf("REPLACE INTO t VALUES('a', " + value + ")"))
+                .map(change -> change.substring(0, change.indexOf(" [")))
+                .containsExactly("DELETE t 1>0", "INSERT t 0>2");
+    }
+
+    @Test
+    void aTableThatIsTooComplexForTheTriggersHasRowidsAndAnErrorC4() {
+        changesOf("CREATE TABLE t(a)", "CREATE UNIQUE INDEX i ON t(a" + " + 1".repeat(998) + ")");
+
+        assertThat(changesOf("INSERT INTO t VALUES(1)"))
+                .singleElement()
+                .asString()
+                .startsWith("INSERT t 0>1 []>[]")
+                .contains("rows that REPLACE deletes are missing", "too large");
+    }
+
     @Test
     void theCountersTellOfTheClientsRowsAlone() {
         engine.execute("CREATE TABLE t(a UNIQUE)");
