@@ -60,6 +60,11 @@ public final class Authorizer {
         return file.map(users -> users);
     }
 
+    /// An object that is replaced whenever the users change, so that a long request knows when to be judged again.
+    public Object version() {
+        return file.<Object>map(Reloaded::get).orElse(this);
+    }
+
     /// What is probably a mistake in the file, each with its cure.
     public List<String> warnings() {
         return file.map(users -> users.get().warnings()).orElse(List.of());

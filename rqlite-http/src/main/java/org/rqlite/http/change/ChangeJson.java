@@ -120,7 +120,8 @@ public final class ChangeJson {
             }
             case Change.OfRow row -> {
                 member("op", row.operation().name());
-                member("table", row.table());
+                json.name("table");
+                json.value(row.table());
                 member("new_row_id", row.newRowId());
                 member("old_row_id", row.oldRowId());
                 row("before", row.columns(), row.before());

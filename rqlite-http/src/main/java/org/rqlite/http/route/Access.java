@@ -7,6 +7,8 @@ import io.helidon.http.Status;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.rqlite.api.DatabaseException;
@@ -69,6 +71,25 @@ final class Access {
     /// Whether the client of a request that was admitted may write as well.
     boolean mayWrite(Exchange exchange) {
         return allows(exchange, Endpoint.REQUEST, exchange.credentials());
+    }
+
+    /// Tells whether a request that never ends is still allowed. It is judged again after each change of the
+    /// users.
+    BooleanSupplier staysAllowed(Exchange exchange, Endpoint endpoint) {
+        if (!authorizer.isEnabled()) return () -> true;
+        var judged = new AtomicReference<>(new Object());
+        return () -> {
+            var version = authorizer.version();
+            try {
+                return version.equals(judged.getAndSet(version))
+                        || authorizer.allows(
+                                exchange.credentials(),
+                                exchange.clientAddress(),
+                                granted -> suffice(granted, endpoint, exchange));
+            } catch (TooManyGuessesException | OverloadedException _) {
+                return false; // the client is told why when it connects again
+            }
+        };
     }
 
     /// Everything that a client with these credentials may do.

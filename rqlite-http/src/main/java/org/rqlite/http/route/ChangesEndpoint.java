@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.rqlite.api.DatabaseException;
 import org.rqlite.api.Feed;
@@ -16,6 +17,7 @@ import org.rqlite.api.FeedMessage;
 import org.rqlite.api.FeedPosition;
 import org.rqlite.api.FeedRefusedException;
 import org.rqlite.api.Feeds;
+import org.rqlite.api.RefusedException;
 import org.rqlite.api.Services;
 import org.rqlite.api.SinkClosedException;
 import org.rqlite.http.change.ChangeJson;
@@ -24,7 +26,7 @@ import org.rqlite.http.params.RequestFault;
 import org.rqlite.http.result.ErrorCode;
 
 /// `/db/changes`: the change feed as server-sent events.
-record ChangesEndpoint(Supplier<Services> services) {
+record ChangesEndpoint(Supplier<Services> services, Access access) {
     private static final Header EVENTS = HeaderValues.createCached(HeaderNames.CONTENT_TYPE, "text/event-stream");
     private static final Header UNCACHED = HeaderValues.createCached(HeaderNames.CACHE_CONTROL, "no-store");
     private static final Header UNBUFFERED = HeaderValues.createCached("X-Accel-Buffering", "no"); // for nginx
@@ -76,7 +78,8 @@ record ChangesEndpoint(Supplier<Services> services) {
             List.of(EVENTS, UNCACHED, UNBUFFERED).forEach(exchange::header);
             var json = new ChangeJson(
                     stream::take, exchange.parameters().has("exact") ? ChangeJson.Form.EXACT : ChangeJson.Form.RQLITE);
-            while (sendNext(feed, json)) {}
+            var allowed = access.staysAllowed(exchange, Endpoint.CHANGES);
+            while (sendNext(feed, json, allowed)) {}
             return "";
         } catch (DatabaseException e) {
             if (!stream.isStarted()) throw e;
@@ -88,8 +91,9 @@ record ChangesEndpoint(Supplier<Services> services) {
     }
 
     /// A method of its own, so that no variable keeps a large message alive while the feed waits.
-    private static boolean sendNext(Feed feed, ChangeJson json) throws InterruptedException {
+    private static boolean sendNext(Feed feed, ChangeJson json, BooleanSupplier allowed) throws InterruptedException {
         var message = feed.next(PROGRESS_INTERVAL);
+        if (!allowed.getAsBoolean()) throw new RefusedException("the users have changed: connect again");
         json.event(message);
         return !(message instanceof FeedMessage.Reset);
     }

@@ -45,7 +45,7 @@ final class Routes {
         this.data = new DataEndpoint(node.database(), redirects, servedBy, counters);
         this.queue =
                 new QueueEndpoint(node.queue(), node.services(), node.security().authorizer(), counters);
-        this.changes = new ChangesEndpoint(node.services());
+        this.changes = new ChangesEndpoint(node.services(), access);
         this.backup = new BackupEndpoint(node.services(), redirects, counters);
         var texts = new DataEndpoint(LoadEndpoint.texts(node.services()), redirects, servedBy, counters);
         this.load = new LoadEndpoint(node.services(), texts, redirects, servedBy, counters);

@@ -10,11 +10,13 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -133,6 +135,27 @@ class FeedIT {
         assertThat(answer.statusCode() + " " + answer.body())
                 .startsWith(status + " ")
                 .contains(message);
+    }
+
+    @Test
+    @Tag("full")
+    void aFeedEndsWhenItsUserMayNoLongerRead(@TempDir Path folder) throws IOException {
+        var template = "[{\"username\":\"*\",\"perms\":[\"ready\",\"execute\",%s]}]";
+        var users = Files.writeString(folder.resolve("users.json"), template.formatted("\"query\",\"status\""));
+        try (var guarded = new TestNode(folder.resolve("data"), "-changes-keep=1h", "-auth=" + users).start();
+                var feed = new EventSource(guarded, "", "")) {
+            Files.writeString(users, template.formatted("\"query\""));
+            Eventually.passes(
+                    () -> assertThat(guarded.client().status("/status")).isEqualTo(401));
+            guarded.execute("CREATE TABLE \"\"(a); INSERT INTO \"\" VALUES(1)");
+            assertThat(feed.news().events()).contains("\"INSERT\",\"table\":\"\"");
+
+            Files.writeString(users, template.formatted("\"status\""));
+            Eventually.passes(
+                    () -> assertThat(guarded.client().status("/status")).isEqualTo(200));
+            guarded.execute("CREATE TABLE secret(a)");
+            assertThatThrownBy(feed::news).isInstanceOf(EOFException.class).hasMessageContaining("users have changed");
+        }
     }
 
     @Test
