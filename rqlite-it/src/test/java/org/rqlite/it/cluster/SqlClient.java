@@ -159,7 +159,7 @@ public final class SqlClient {
         return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
 
-    HttpRequest.Builder request(String path) {
+    public HttpRequest.Builder request(String path) {
         var request = HttpRequest.newBuilder(URI.create(api + path)).timeout(ANSWER_MAX);
         return user.isAnonymous() ? request : request.header("Authorization", user.header());
     }
