@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rqlite.it.TestNode;
+import org.rqlite.testkit.TestExtensions;
 
 /// Data folders that earlier builds left open whole: by themselves, without the flags by which the cluster had formed.
 ///
@@ -55,6 +56,18 @@ class FrozenFolderIT {
             assertThat(node.log())
                     .contains("\"before\":{\"k\":1.5,\"v\":\"/w==\"},\"after\":{\"k\":1.5,\"v\":null}")
                     .doesNotContain("dropped");
+        }
+    }
+
+    @Test
+    void e1AnExtensionThatOnlyTheSnapshotNamesServesTheReplay() {
+        try (var cluster = FrozenCluster.thaw("format-4/extensions", "-extensions-path=" + TestExtensions.vectors())) {
+            var node = cluster.nodes().getFirst().start();
+
+            assertThat(node.query(
+                            "SELECT rowid FROM v WHERE e MATCH '[7,7]' AND k = 2 ORDER BY distance",
+                            ReadLevel.LINEARIZABLE))
+                    .containsExactly(List.of("4"), List.of("2"));
         }
     }
 
