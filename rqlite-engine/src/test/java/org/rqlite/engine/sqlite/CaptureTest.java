@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -17,8 +18,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.rqlite.api.Change;
+import org.rqlite.api.Request;
+import org.rqlite.api.Statement;
 import org.rqlite.api.StatementResult.Failed;
 import org.rqlite.api.Value;
+import org.rqlite.engine.log.LoggedRequest;
 
 class CaptureTest {
     private final List<String> changes = new ArrayList<>();
@@ -109,6 +113,28 @@ class CaptureTest {
         assertThat(changesOf("REPLACE INTO t VALUES('a', " + value + ")"))
                 .map(change -> change.substring(0, change.indexOf(" [")))
                 .containsExactly("DELETE t 1>0", "INSERT t 0>2");
+    }
+
+    @Test
+    void replacedRowsAreLookedUpInTheIndex() {
+        var rows = "REPLACE INTO t(a) WITH n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n LIMIT 2000) SELECT i FROM n";
+        changesOf(
+                "CREATE TABLE t(id INTEGER PRIMARY KEY, a TEXT)",
+                "CREATE UNIQUE INDEX i ON t(lower(a)) WHERE id > 5",
+                rows);
+        changes.clear();
+        var fewerStepsThanScansTake = 4_000_000;
+
+        engine.apply(List.of(new LoggedRequest(
+                Request.Kind.EXECUTE,
+                List.of(Statement.of(rows)),
+                false,
+                TestEngine.TIME,
+                0,
+                fewerStepsThanScansTake,
+                Optional.empty())));
+
+        assertThat(changes).filteredOn(change -> change.startsWith("DELETE")).hasSize(1995);
     }
 
     @Test
