@@ -34,8 +34,7 @@ final class CommitAppender extends GrpcLogAppender {
     private volatile boolean spare;
     private volatile long batchEndNanos = System.nanoTime(); // written by the appender's thread
     private volatile long readEndNanos = System.nanoTime();
-    private long unconfirmed =
-            -1; // the index that waited for a lost reply at the last heartbeat; the appender's thread
+    private long unconfirmed = -1; // the index that had no reply at the last heartbeat; the appender's thread
 
     /// @param after how long a follower may not know of a commit
     CommitAppender(
