@@ -32,7 +32,7 @@ public final class EntryCodec {
     /// | 4 | the entry that notes a failed automatic restore in the record |
     /// | 4 | requests in the exact form; requests and loads with keys; transactions and their fence |
     /// | 4 | sections of the record, and the features that keep their state in one |
-    public static final int VERSION = 4;
+    public static final int VERSION = 5;
 
     private static final int FIRST = 1; // of all kinds of entries that there are
 
