@@ -49,6 +49,9 @@ final class GroupApplier {
             }
         } catch (SqliteException e) {
             throw unexpected(e);
+        } catch (BrokenDatabaseException e) {
+            writer.checkNotStopped(); // the interruption may have been the cause
+            throw e;
         }
         runner.end(); // not after a failure: the node's last message names the statement
         writer.checkNotStopped(); // an interruption may have passed for the failure of a request

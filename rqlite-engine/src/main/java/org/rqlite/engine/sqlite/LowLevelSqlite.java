@@ -13,6 +13,7 @@ import org.sqlite.SQLiteCommitListener;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteConnection;
 import org.sqlite.SQLiteLimits;
+import org.sqlite.SQLiteOpenMode;
 import org.sqlite.SQLiteUpdateListener;
 import org.sqlite.core.CoreStatement;
 import org.sqlite.core.DB;
@@ -25,6 +26,7 @@ final class LowLevelSqlite implements SqliteConnection {
     private static final int INNOCUOUS = 0x200000; // SQLITE_INNOCUOUS: usable in indexes and triggers
     private static final int UTF_8 = 1; // or functions that an extension brought would win over ours
     private static final int DIRECT_ONLY = 0x80000;
+    private static final int INTERNAL = 2;
     private static final int ROW = 100;
     private static final int DONE = 101;
 
@@ -32,6 +34,8 @@ final class LowLevelSqlite implements SqliteConnection {
     private final DB db;
     private ActiveExtensions extensions = ActiveExtensions.NONE;
     private Runnable closed = () -> {};
+    // what has failed a function on this node alone; SQLite reports any failure of a function as a plain error
+    private @Nullable SqliteException trouble;
 
     private LowLevelSqlite(SQLiteConnection connection) {
         this.connection = connection;
@@ -74,6 +78,8 @@ final class LowLevelSqlite implements SqliteConnection {
     private static LowLevelSqlite open(SQLiteConfig config, String name) {
         // the driver takes what follows a question mark for settings
         if (name.indexOf('?') >= 0) throw new IllegalArgumentException("path must not contain '?': " + name);
+        // an application may have switched the shared cache on for the process, where readers lock the writer out
+        config.setOpenMode(SQLiteOpenMode.PRIVATECACHE);
         return call(() -> {
             var opened = config.createConnection("jdbc:sqlite:" + name);
             if (opened instanceof SQLiteConnection sqlite) return new LowLevelSqlite(sqlite);
@@ -84,7 +90,7 @@ final class LowLevelSqlite implements SqliteConnection {
     @Override
     public SqliteStatement prepare(String sql) {
         try {
-            return call(() -> new Statement(connection, sql));
+            return call(() -> new Statement(sql));
         } catch (SqliteException e) {
             throw extensions.explain(e);
         }
@@ -230,7 +236,7 @@ final class LowLevelSqlite implements SqliteConnection {
 
     private static final byte[] NO_BYTES = {};
 
-    private static final class FunctionCall extends Function implements SqlFunction.Call {
+    private final class FunctionCall extends Function implements SqlFunction.Call {
         private final SqlFunction function;
 
         FunctionCall(SqlFunction function) {
@@ -242,7 +248,12 @@ final class LowLevelSqlite implements SqliteConnection {
             try {
                 function.run(this);
             } catch (SqliteException e) {
+                if (!ResultCodes.isDeterministic(e.code())) trouble = e;
                 error(e.getMessage());
+            } catch (VirtualMachineError | LinkageError e) {
+                trouble = new SqliteException(
+                        e instanceof OutOfMemoryError ? ResultCodes.NO_MEMORY : INTERNAL, e.toString());
+                error(e.toString());
             }
         }
 
@@ -283,32 +294,38 @@ final class LowLevelSqlite implements SqliteConnection {
         }
     }
 
-    private static final class Statement extends CoreStatement implements SqliteStatement {
-        private final DB db;
+    private final class Statement extends CoreStatement implements SqliteStatement {
         private final long handle; // used only while open
 
-        Statement(SQLiteConnection connection, String sql) throws SQLException {
+        Statement(String sql) throws SQLException {
             super(connection);
             this.sql = sql;
-            db = connection.getDatabase();
             db.prepare(this);
             handle = pointer.safeRunLong((_, address) -> address);
         }
 
         @Override
         public boolean execute(@Nullable Object[] values) {
-            checkUsable();
-            return LowLevelSqlite.<Boolean>call(() -> db.execute(this, values));
+            return advance(() -> db.execute(this, values));
         }
 
         @Override
         public boolean step() {
-            checkUsable();
-            return LowLevelSqlite.<Boolean>call(() -> {
+            return advance(() -> {
                 var code = db.step(handle);
                 if (code != ROW && code != DONE) db.throwex(code);
                 return code == ROW;
             });
+        }
+
+        private boolean advance(Call<Boolean> step) {
+            checkUsable();
+            trouble = null;
+            try {
+                return step.run();
+            } catch (SQLException e) {
+                throw trouble != null ? trouble : SqliteException.of(e);
+            }
         }
 
         @Override

@@ -2,11 +2,12 @@
 package org.rqlite.engine.sqlite;
 
 import java.util.Optional;
+import java.util.Set;
 import org.rqlite.api.Halt;
 
 /// Tells the errors that every node meets alike from those that only this node meets.
-final class ResultCodes {
-    /// SQLITE_READONLY.
+public final class ResultCodes {
+    /// SQLITE_ERROR.
     static final int ERROR = 1;
     static final int READ_ONLY = 8;
     static final int RANGE = 25;
@@ -19,32 +20,50 @@ final class ResultCodes {
     /// SQLITE_FULL, also when AUTOINCREMENT has used up its numbers.
     static final int FULL = 13;
 
+    static final int TOO_BIG = 18;
+
+    private static final int CONSTRAINT = 19;
     private static final int CORRUPT = 11;
     private static final int CANNOT_OPEN = 14;
     private static final int NOT_A_DATABASE = 26;
     private static final int READ_FAILED = 266; // SQLITE_IOERR_READ
-    // a virtual table, or sqlite_sequence, that a client damaged: alike everywhere
-    private static final int CORRUPT_VIRTUAL_TABLE = 267;
-    private static final int CORRUPT_SEQUENCE = 523;
+
+    // with their extensions, apart from those of CONSTRAINT
+    private static final Set<Integer> DETERMINISTIC = Set.of(
+            0, // a refusal of our own
+            ERROR, 257, // ERROR_MISSING_COLLSEQ
+            4, // ABORT
+            516, // ABORT_ROLLBACK
+            6, // LOCKED by the statement itself; the lock of another connection has an extended code
+            518, // LOCKED_VTAB: the statement writes to an R*Tree that it reads
+            READ_ONLY, 267, // CORRUPT_VTAB: a client has damaged a shadow table
+            523, // CORRUPT_SEQUENCE: likewise sqlite_sequence
+            TOO_BIG, 20, // MISMATCH
+            23, // AUTH
+            RANGE);
 
     private ResultCodes() {}
+
+    /// Whether an error follows from the statement and the database alone, so that it may be the statement's result
+    /// (S19). Every other code, also one that a later SQLite adds, is this node's trouble.
+    ///
+    /// @param code SQLite's extended result code
+    public static boolean isDeterministic(int code) {
+        return (code & 0xff) == CONSTRAINT || DETERMINISTIC.contains(code);
+    }
 
     /// Why an error on the writer means that this node is broken.
     ///
     /// @return empty for an error that every node meets at the same statement
     static Optional<Halt.Reason> broken(SqliteException error) {
-        return switch (error.primaryCode()) {
-            // BUSY: nobody else may hold a lock
-            case 3, 5, NO_MEMORY, IO_ERROR, FULL, CANNOT_OPEN, 15, 22 -> Optional.of(Halt.Reason.DISK);
-            case READ_ONLY -> error.code() == READ_ONLY ? Optional.empty() : Optional.of(Halt.Reason.DISK);
-            case CORRUPT ->
-                error.code() == CORRUPT_VIRTUAL_TABLE || error.code() == CORRUPT_SEQUENCE
-                        ? Optional.empty()
-                        : Optional.of(Halt.Reason.CORRUPT);
-            case NOT_A_DATABASE -> Optional.of(Halt.Reason.CORRUPT);
-            case 2, 21 -> Optional.of(Halt.Reason.DEFECT);
-            default -> Optional.empty();
-        };
+        if (isDeterministic(error.code())) return Optional.empty();
+        return Optional.of(
+                switch (error.primaryCode()) {
+                    // PERM, BUSY (nobody else may hold a lock), PROTOCOL and NOLFS
+                    case 3, 5, 15, 22, NO_MEMORY, READ_ONLY, IO_ERROR, FULL, CANNOT_OPEN -> Halt.Reason.DISK;
+                    case CORRUPT, NOT_A_DATABASE -> Halt.Reason.CORRUPT;
+                    default -> Halt.Reason.DEFECT;
+                });
     }
 
     /// Whether a damaged file could be the cause of an error.

@@ -19,7 +19,11 @@ final class SqliteException extends RuntimeException {
     /// Takes what the driver threw.
     static SqliteException of(SQLException thrown) {
         var text = String.valueOf(thrown.getMessage());
-        if (!(thrown instanceof SQLiteException known)) return new SqliteException(thrown.getErrorCode(), text);
+        if (!(thrown instanceof SQLiteException known)) {
+            // the driver gives no code when an allocation of its own fails
+            return new SqliteException(
+                    text.equals("Out of memory") ? ResultCodes.NO_MEMORY : thrown.getErrorCode(), text);
+        }
         var result = known.getResultCode();
         return new SqliteException(extendedCode(result, text), plainText(result, text));
     }

@@ -306,7 +306,8 @@ final class TextRunner {
     }
 
     private Failed failure(SqliteException e, SqlStatement statement) {
-        if (e.primaryCode() == ResultCodes.INTERRUPT) return StepBudget.usedUp(statement.readOnly());
+        if (e.primaryCode() == ResultCodes.INTERRUPT && writer.steps().reached())
+            return StepBudget.usedUp(statement.readOnly());
         if (e.primaryCode() == ResultCodes.FULL && writer.sequenceExhausted()) return new Failed(e.code(), message(e));
         if (ResultCodes.lacksRoom(e) && onlyReads()) return new Failed(e.code(), message(e));
         if (ResultCodes.isInconsistency(e) && filesAreSound()) return inconsistent(e);

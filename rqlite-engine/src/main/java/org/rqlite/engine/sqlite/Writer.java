@@ -336,6 +336,7 @@ final class Writer implements AutoCloseable {
             run(sql);
             return Optional.empty();
         } catch (SqliteException e) {
+            checkNotStopped();
             ResultCodes.haltIfBroken(e);
             damage.notice(e);
             return Optional.of(e);

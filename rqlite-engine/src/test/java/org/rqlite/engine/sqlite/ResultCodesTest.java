@@ -5,12 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.file.Path;
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rqlite.api.Halt;
+import org.sqlite.SQLiteConnection;
 
 /// An error that only this node meets must stop it: answered as a value, it would part from the others (I2, A14).
 class ResultCodesTest {
@@ -22,9 +27,7 @@ class ResultCodesTest {
                 4, // ABORT
                 6, // LOCKED
                 8, // READONLY
-                9, // INTERRUPT
-                12, // NOTFOUND
-                17, // SCHEMA
+                518, // LOCKED_VTAB
                 18, // TOOBIG
                 19,
                 275,
@@ -73,6 +76,11 @@ class ResultCodesTest {
         "15, DISK", // PROTOCOL
         "22, DISK", // NOLFS
         "26, CORRUPT", // NOTADB
+        "262, DEFECT", // LOCKED_SHAREDCACHE
+        "9, DEFECT", // INTERRUPT
+        "12, DEFECT", // NOTFOUND
+        "17, DEFECT", // SCHEMA
+        "513, DEFECT", // ERROR_RETRY
         "2, DEFECT", // INTERNAL
         "21, DEFECT" // MISUSE
     })
@@ -87,15 +95,48 @@ class ResultCodesTest {
                 .hasMessage("database cannot be written, code=" + code + " error=disk I/O error");
     }
 
-    /// An extension that SQLite adds later is judged by its primary code, never let pass as unknown.
     @Test
-    void anUnknownExtensionIsJudgedByItsPrimaryCode() {
-        for (var extension = 100; extension < 110; extension++) {
-            for (var primary = 0; primary < 27; primary++) {
-                var plain = ResultCodes.broken(new SqliteException(primary, ""));
-                var extended = ResultCodes.broken(new SqliteException(extension << 8 | primary, ""));
-                var expected = primary == 8 ? Optional.of(Halt.Reason.DISK) : plain;
-                assertThat(extended).as("primary %s", primary).isEqualTo(expected);
+    void s19ACodeThatSqliteAddsLaterIsNoResultUnlessItIsAConstraint() {
+        for (var primary = 0; primary < 40; primary++) {
+            assertThat(ResultCodes.isDeterministic(100 << 8 | primary))
+                    .as("primary %s", primary)
+                    .isEqualTo(primary == 19);
+        }
+    }
+
+    @Test
+    void aFunctionThatRunsOutOfMemoryIsTheTroubleOfItsNode() {
+        try (var connection = LowLevelSqlite.inMemory()) {
+            connection.define("greedy", 0, false, _ -> {
+                throw new OutOfMemoryError("Java heap space");
+            });
+
+            assertThatThrownBy(() -> connection.run("SELECT greedy()"))
+                    .isInstanceOfSatisfying(
+                            SqliteException.class, e -> assertThat(e.code()).isEqualTo(7));
+            assertThatThrownBy(() -> connection.run("SELECT json('no')"))
+                    .isInstanceOfSatisfying(
+                            SqliteException.class, e -> assertThat(e.code()).isEqualTo(1));
+        }
+    }
+
+    @Test
+    void theSharedCacheOfAnApplicationLetsNoReaderLockTheWriterOut(@TempDir Path folder) throws SQLException {
+        try (var own = DriverManager.getConnection("jdbc:sqlite::memory:").unwrap(SQLiteConnection.class)) {
+            own.getDatabase().shared_cache(true);
+            try (var writer = LowLevelSqlite.readWrite(folder.resolve("db"))) {
+                writer.run("PRAGMA journal_mode = WAL");
+                writer.run("CREATE TABLE t(a)");
+                try (var reader = LowLevelSqlite.readOnly(folder.resolve("db"))) {
+                    reader.run("BEGIN");
+                    reader.run("SELECT * FROM t");
+
+                    writer.run("INSERT INTO t VALUES(1)");
+
+                    assertThat(writer.changes()).isOne();
+                }
+            } finally {
+                own.getDatabase().shared_cache(false);
             }
         }
     }

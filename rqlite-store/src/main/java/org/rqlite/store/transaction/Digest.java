@@ -14,6 +14,7 @@ import org.rqlite.api.Column;
 import org.rqlite.api.ResultSink;
 import org.rqlite.api.Row;
 import org.rqlite.api.StatementResult;
+import org.rqlite.engine.sqlite.ResultCodes;
 import org.rqlite.store.request.Results;
 
 /// Hashes the result of one statement as its client is told it, and no more: the rowid only if it was asked for. One
@@ -21,8 +22,7 @@ import org.rqlite.store.request.Results;
 final class Digest implements ResultSink {
     private static final int BYTES = 16;
     private static final int VALUE_OVERHEAD = 32;
-    // of SQLite: what depends on the moment or on this node, and not on the database
-    private static final List<Integer> ACCIDENTS = List.of(5, 7, 8, 9, 10, 13, 14);
+    private static final int READ_ONLY = 8; // depends on the permissions of the client, not on the database
 
     private final MessageDigest sha256;
     private final ByteBuffer number = ByteBuffer.allocate(1 + Long.BYTES);
@@ -77,7 +77,7 @@ final class Digest implements ResultSink {
     @Override
     public void failed(int code, String message) {
         failure = new StatementResult.Failed(code, message);
-        if (!ACCIDENTS.contains(code & 0xff)) {
+        if (ResultCodes.isDeterministic(code) && code != READ_ONLY) {
             add('e', code);
             add('m', message.getBytes(StandardCharsets.UTF_8));
             end();
