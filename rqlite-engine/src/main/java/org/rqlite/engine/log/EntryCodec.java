@@ -32,6 +32,9 @@ public final class EntryCodec {
     /// | 4 | the entry that notes a failed automatic restore in the record |
     /// | 4 | requests in the exact form; requests and loads with keys; transactions and their fence |
     /// | 4 | sections of the record, and the features that keep their state in one |
+    /// | 5 | a statement that fails halfway is undone; so is one whose returned rows are too large |
+    /// | 5 | savepoints of our own do not show in `changes()` or `last_insert_rowid()` |
+    /// | 5 | each statement of a transaction has its own limit of rows |
     public static final int VERSION = 5;
 
     private static final int FIRST = 1; // of all kinds of entries that there are

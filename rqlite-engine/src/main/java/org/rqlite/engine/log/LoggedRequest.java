@@ -72,7 +72,7 @@ public record LoggedRequest(
                 step.seed(),
                 stepBudget,
                 Optional.empty(),
-                Optional.of(new Exact(step.lastInsertId(), 1, false)),
+                Optional.of(new Exact(step.lastInsertId(), step.rowsMax(), false)),
                 Optional.empty());
     }
 

@@ -16,13 +16,20 @@ public record LoggedTransaction(long fence, long nextFence, List<Step> steps) {
                     "the transaction was not committed, and never will be: its leader has changed or has lost it; run it again")
             .getMessage()));
 
+    /// The feature level from which on each step has the limit of rows that it had in the draft.
+    public static final int ROW_LIMITS = 5;
+
     private static final int STEP_SIZE_MIN = 11;
+    // flags of a step
+    private static final int FAILS = 1;
+    private static final int HAS_LIMIT = 2;
 
     /// What one statement saw in the draft, and sees again in the log.
     ///
     /// @param lastInsertId what `last_insert_rowid()` starts with
     /// @param fails whether it has failed; it is logged all the same, since `OR FAIL` keeps rows
-    public record Step(long timeMillis, long seed, long lastInsertId, boolean fails) {}
+    /// @param rowsMax at which reads within its text stop; zero for none, and 1 below level [#ROW_LIMITS]
+    public record Step(long timeMillis, long seed, long lastInsertId, boolean fails, long rowsMax) {}
 
     /// Copies `steps`.
     public LoggedTransaction {
@@ -45,7 +52,8 @@ public record LoggedTransaction(long fence, long nextFence, List<Step> steps) {
             out.putSigned(step.timeMillis());
             out.putLong(step.seed());
             out.putSigned(step.lastInsertId());
-            out.putFlag(step.fails());
+            out.put((step.fails() ? FAILS : 0) | (step.rowsMax() == 1 ? 0 : HAS_LIMIT));
+            if (step.rowsMax() != 1) out.putVar(step.rowsMax());
         }
     }
 
@@ -53,11 +61,19 @@ public record LoggedTransaction(long fence, long nextFence, List<Step> steps) {
         var fence = in.getLong();
         var nextFence = in.getLong();
         var steps = new ArrayList<Step>();
-        for (var left = in.getCount(STEP_SIZE_MIN); left > 0; left--) {
-            steps.add(new Step(in.getSigned(), in.getLong(), in.getSigned(), in.getFlag()));
-            if (steps.getLast().lastInsertId() == Long.MAX_VALUE)
-                throw new EntryFormatException("a rowid out of range");
-        }
+        for (var left = in.getCount(STEP_SIZE_MIN); left > 0; left--) steps.add(getStep(in));
         return new LoggedTransaction(fence, nextFence, steps);
+    }
+
+    private static Step getStep(ByteReader in) {
+        var timeMillis = in.getSigned();
+        var seed = in.getLong();
+        var lastInsertId = in.getSigned();
+        if (lastInsertId == Long.MAX_VALUE) throw new EntryFormatException("a rowid out of range");
+        var flags = in.get();
+        if ((flags & ~(FAILS | HAS_LIMIT)) != 0) throw new EntryFormatException("unknown flags of a step: " + flags);
+        var rowsMax = (flags & HAS_LIMIT) == 0 ? 1 : in.getVar();
+        if (rowsMax < 0) throw new EntryFormatException("a limit of rows out of range");
+        return new Step(timeMillis, seed, lastInsertId, (flags & FAILS) != 0, rowsMax);
     }
 }

@@ -67,6 +67,11 @@ public final class SchemaText {
         return tokens.get(tokens.get(3).isSign('.') ? 4 : 2).name();
     }
 
+    /// The name in a valid `SAVEPOINT`, `RELEASE` or `ROLLBACK TO`, in lower case.
+    public static String savepoint(String sql) {
+        return tokens(sql).getLast().name().toLowerCase(Locale.ROOT);
+    }
+
     /// The names that follow a keyword, such as `REFERENCES` or `USING`, in lower case.
     public static Set<String> namesAfter(String keyword, String sql) {
         var tokens = tokens(sql);

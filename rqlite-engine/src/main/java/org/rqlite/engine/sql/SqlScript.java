@@ -91,6 +91,11 @@ public record SqlScript(List<SqlStatement> statements, boolean blankTail) {
         return false;
     }
 
+    /// Whether one of the statements commits or rolls back a whole transaction.
+    public boolean endsTransaction() {
+        return statements.stream().anyMatch(SqlStatement::endsTransaction);
+    }
+
     /// Whether one of the statements calls one of these functions in its own text.
     ///
     /// @param functions names in lower case

@@ -113,6 +113,13 @@ public record SqlStatement(
                 || features.contains(Feature.VIRTUAL);
     }
 
+    /// Whether it commits or rolls back a whole transaction.
+    public boolean endsTransaction() {
+        return verb == Verb.COMMIT
+                || verb == Verb.END
+                || (verb == Verb.ROLLBACK && !features.contains(Feature.TO_SAVEPOINT));
+    }
+
     /// Whether it changes how later statements of the same request run, and no others.
     ///
     /// @return true for a `PRAGMA` such as `defer_foreign_keys`

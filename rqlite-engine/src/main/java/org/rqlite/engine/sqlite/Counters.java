@@ -12,9 +12,15 @@ import org.rqlite.engine.sql.Verb;
 /// Kept here, since SQLite's own depend on how requests were grouped; SQLite's rowid is kept equal to
 /// this one, for an insert that makes no row leaves it alone. Apply thread only.
 final class Counters {
+    static final String TABLE = "rqlite_counters";
+
     private static final String CREATE = "CREATE TEMP TABLE rqlite_counters(id INTEGER PRIMARY KEY)";
     private static final String READ = "SELECT last_insert_rowid()";
     private static final String SET = "INSERT OR REPLACE INTO temp.rqlite_counters(id) VALUES(?)";
+    private static final String SET_REPEATEDLY = "INSERT OR REPLACE INTO temp.rqlite_counters(id)"
+            + " WITH RECURSIVE times(n) AS (VALUES(1) UNION ALL SELECT n FROM times LIMIT ?2) SELECT ?1 FROM times";
+    private static final String CLEAR = "DELETE FROM temp.rqlite_counters";
+    private static final int ROWS_MAX = 1024;
     private static final String CHANGE_NOTHING = "DELETE FROM temp.rqlite_counters WHERE 0";
 
     private final SqliteConnection connection;
@@ -24,6 +30,9 @@ final class Counters {
     private boolean heard; // of a row inserted since the last statement of a client
     private boolean lastHeard; // the last statement of a client was an insert, and a row was heard of
     private long inserted; // the rowid of the last one
+    private boolean visible; // to the SQL of the request that runs
+    private boolean requestInserted; // that request has moved the last rowid
+    private int tableRows; // at most so many are in the table
 
     private Counters(SqliteConnection connection, StatementCache statements) {
         this.connection = connection;
@@ -50,6 +59,30 @@ final class Counters {
         return rowsAffected;
     }
 
+    /// A request begins, or a step of a transaction.
+    ///
+    /// @param readsCounters whether its SQL can see SQLite's counters
+    void beginRequest(boolean readsCounters) {
+        visible = readsCounters;
+        requestInserted = false;
+    }
+
+    /// The last rowid, if the request has set it. As in SQLite, a statement that then failed counts.
+    OptionalLong rowidOfRequest() {
+        return requestInserted ? OptionalLong.of(lastInsertId) : OptionalLong.empty();
+    }
+
+    /// Makes SQLite's counters equal to these before a client's statement. A full-text table writes its pending
+    /// terms at each savepoint, by statements that move both.
+    void align(SqlStatement next, boolean virtualTables) {
+        var verb = next.verb();
+        if (verb.controlsTransaction() || verb == Verb.PRAGMA) return;
+        if (virtualTables || visible) keepRowid();
+        if (visible && connection.changes() != rowsAffected)
+            execute(SET_REPEATEDLY, new Object[] {lastInsertId, rowsAffected});
+        heard = false;
+    }
+
     /// Hears of a row that was inserted, by whatever.
     void inserted(long rowid) {
         heard = true;
@@ -64,8 +97,10 @@ final class Counters {
     void after(SqlStatement statement, boolean ran, boolean insertsOfTheirOwn) {
         if (ran && statement.verb().changesRows()) rowsAffected = connection.changes();
         if (statement.verb() == Verb.INSERT || statement.verb() == Verb.REPLACE) {
+            var before = lastInsertId;
             if (insertsOfTheirOwn) lastInsertId = read();
             else if (heard) lastInsertId = inserted;
+            requestInserted |= lastInsertId != before || (heard && (!insertsOfTheirOwn || rowsAffected > 0));
         }
         lastHeard = heard && (statement.verb() == Verb.INSERT || statement.verb() == Verb.REPLACE);
         heard = false;
@@ -103,7 +138,7 @@ final class Counters {
     /// Does nothing if there is nothing to undo: it sets `changes()` to 1, and a statement that fails on all nodes
     /// comes here only where it was compiled before.
     void keepRowid() {
-        if (read() != lastInsertId) execute(SET, new Object[] {lastInsertId});
+        if (read() != lastInsertId) set(lastInsertId);
     }
 
     /// The rows of the last statement were taken back.
@@ -121,9 +156,17 @@ final class Counters {
 
     /// Goes back to what was before changes that were undone.
     void restore(long insertId, long rows) {
-        execute(SET, new Object[] {insertId});
+        set(insertId);
         lastInsertId = insertId;
         rowsAffected = rows;
+    }
+
+    private void set(long insertId) {
+        if (++tableRows > ROWS_MAX) {
+            execute(CLEAR, SqliteStatement.NO_VALUES);
+            tableRows = 1;
+        }
+        execute(SET, new Object[] {insertId});
     }
 
     private void execute(String sql, Object[] values) {

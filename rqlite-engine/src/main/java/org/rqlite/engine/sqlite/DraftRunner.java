@@ -3,6 +3,8 @@ package org.rqlite.engine.sqlite;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.rqlite.api.StatementResult;
 import org.rqlite.engine.log.LoggedRequest;
 import org.rqlite.engine.sql.ScriptCache;
@@ -12,7 +14,7 @@ import org.rqlite.engine.sql.Verb;
 
 /// Runs requests as [RequestRunner] would, but inside one transaction that is never committed. A client's own
 /// transaction becomes a savepoint. One thread.
-final class DraftRunner {
+final class DraftRunner implements StatementRunner.Drafting {
     private static final int VALUE_OVERHEAD = 32;
     private static final String SHADOW_TRIGGERS = "SELECT count(*) FROM (SELECT type, tbl_name FROM main.sqlite_schema"
             + " UNION ALL SELECT type, tbl_name FROM temp.sqlite_schema) WHERE type = 'trigger'"
@@ -21,9 +23,11 @@ final class DraftRunner {
     private final Writer writer;
     private final ScriptCache scripts;
     private final TextRunner texts;
-    private final Compiled compiled;
+    private final TransactionRunner transactions;
+    private final NestedTransaction nested;
     private List<StatementResult> results = new ArrayList<>(); // of the request that runs
-    private boolean inTransaction; // one that the request has begun, or that it is
+    private boolean inStep; // of a transaction of several calls, whose savepoints outlast it
+    private boolean spoiled; // the draft holds rows that the log will undo
     private boolean untouched; // no statement has run in this draft
     private long shadowTriggersBefore = -1; // counted before a CREATE that is not yet checked
     private long rollbacks; // of the connection when the transaction began
@@ -32,8 +36,9 @@ final class DraftRunner {
     DraftRunner(Writer writer, ScriptCache scripts) {
         this.writer = writer;
         this.scripts = scripts;
-        texts = new TextRunner(writer, scripts, this::replaces);
-        compiled = new Compiled.Kept(writer.statements());
+        texts = new TextRunner(writer, scripts, this);
+        transactions = new TransactionRunner(writer, scripts, texts);
+        nested = new NestedTransaction(writer);
     }
 
     /// Begins the transaction.
@@ -45,6 +50,7 @@ final class DraftRunner {
         writer.capture().beginDraft();
         untouched = true;
         restarted = false;
+        spoiled = false;
     }
 
     /// Ends the transaction.
@@ -66,6 +72,11 @@ final class DraftRunner {
         return restarted;
     }
 
+    /// Whether the state of the draft is not the one that its requests will leave, so that no other may follow.
+    boolean isSpoiled() {
+        return spoiled || restarted;
+    }
+
     /// The results of the texts of the last request that came to their end.
     List<StatementResult> results() {
         return List.copyOf(results);
@@ -75,31 +86,69 @@ final class DraftRunner {
     ///
     /// @param watch is told of each text, and of each reason to stop
     void run(LoggedRequest request, DraftWatch watch) {
-        results = new ArrayList<>();
-        writer.functions().begin(request.timeMillis(), request.seed());
-        if (request.exact().isPresent()) texts.beginCounters(request);
-        texts.begin(request);
-        inTransaction = false;
-        if (request.transaction()) open();
+        inStep = false;
+        beginRequest(request);
+        if (request.transaction()) nested.begin();
+        var mode = needsSavepoints(request) ? Mode.inDraft(writer).withSavepoints() : Mode.inDraft(writer);
         var failed = false;
         for (var i = 0; i < request.statements().size() && !failed; i++) {
             var text = request.statements().get(i);
             if (text.sql().isEmpty()) continue;
-            if (!watch.beginText(i)) return;
-            writer.clearTrouble();
             writer.steps().begin(request.stepBudget());
-            // a savepoint makes virtual tables write, which can fail; otherwise it would only cost time
-            var guarded = !request.transaction() && writer.schema().virtualTables();
-            var result = texts.run(text, request.kind(), compiled, guarded);
-            checkShadowTriggers();
-            if (writer.capture().lacksRoom()) watch.stop(new Draft.OutOfRoom());
-            if (writer.steps().reached()) watch.outOfBudget();
-            if (!watch.endText(size(result))) return;
-            results.add(result);
-            if (isRolledBack()) restart();
-            failed = request.stopsAtFailure() && result instanceof StatementResult.Failed;
+            var ends = request.transaction() && scripts.script(text.sql()).endsTransaction();
+            if (!watched(i, watch, () -> ends ? RequestRunner.ENDS_TRANSACTION : texts.run(text, request.kind(), mode)))
+                return;
+            spoiled |= writer.needsUndo() || writer.refusal().isPresent();
+            failed = request.stopsAtFailure() && results.getLast() instanceof StatementResult.Failed;
         }
-        close(failed || !request.transaction());
+        if (failed || !request.transaction()) nested.rollBack();
+        else nested.commit();
+    }
+
+    /// Runs one step of a transaction of several calls, or redoes a whole commit.
+    void step(LoggedRequest request, DraftWatch watch) {
+        inStep = true;
+        beginRequest(request);
+        var mode = transactions.forStep(Mode.inDraft(writer));
+        var _ = watched(
+                0,
+                watch,
+                () -> request.drafted().isPresent()
+                        ? transactions.run(request, mode)
+                        : texts.run(request.statements().getFirst(), request.kind(), mode));
+    }
+
+    private void beginRequest(LoggedRequest request) {
+        results = new ArrayList<>();
+        texts.begin(request);
+    }
+
+    /// A savepoint copies each page that its statement changes, so a request does without if nothing of it follows a
+    /// failure. But a savepoint also makes virtual tables write, which can fail.
+    private boolean needsSavepoints(LoggedRequest request) {
+        if (request.transaction()) return false;
+        var all = request.statements();
+        return writer.schema().virtualTables()
+                || (all.size() > 1 && !request.stopsAtFailure())
+                || all.stream()
+                        .anyMatch(text -> scripts.script(text.sql()).statements().stream()
+                                .anyMatch(statement -> statement.features().contains(Feature.VIRTUAL)));
+    }
+
+    /// Runs a text and adds its result.
+    ///
+    /// @return false if the request was stopped
+    private boolean watched(int index, DraftWatch watch, Supplier<StatementResult> text) {
+        if (!watch.beginText(index)) return false;
+        writer.clearTrouble();
+        var result = text.get();
+        checkShadowTriggers();
+        if (writer.capture().lacksRoom()) watch.stop(new Draft.OutOfRoom());
+        if (writer.steps().reached()) watch.outOfBudget();
+        if (!watch.endText(size(result))) return false;
+        results.add(result);
+        if (isRolledBack()) restart();
+        return true;
     }
 
     private void beginTransaction() {
@@ -115,36 +164,26 @@ final class DraftRunner {
     private void restart() {
         beginTransaction();
         writer.schema().invalidate();
-        inTransaction = false;
+        nested.forget();
         restarted = true;
     }
 
     /// Stands in for the statements that would end the draft's transaction, or that do not work inside one.
-    ///
-    /// @return false if the statement is to run as it is
-    private boolean replaces(SqlStatement statement) {
+    @Override
+    public Optional<StatementResult> imitate(SqlStatement statement) {
         // outside the transaction the statement would commit
         if (isRolledBack()) throw new SqliteException(ResultCodes.ERROR, "SQLite has ended the transaction");
         checkShadowTriggers();
         if (statement.verb() == Verb.CREATE) shadowTriggersBefore = shadowTriggers();
-        if (isForeignKeys(statement) && !inTransaction) {
+        if (isForeignKeys(statement) && !nested.isOpen()) {
             setForeignKeys(statement);
-            return true;
+            return Optional.of(StatementRunner.EMPTY);
         }
         untouched = false;
-        switch (statement.verb()) {
-            case BEGIN -> open();
-            case COMMIT, END -> close(false);
-            case ROLLBACK -> {
-                if (statement.features().contains(Feature.TO_SAVEPOINT)) return false;
-                close(true);
-            }
-            case VACUUM -> {} // it always ends, and the store knows how much room it needs
-            default -> {
-                return false;
-            }
-        }
-        return true;
+        // it always ends, and the store knows how much room it needs
+        if (statement.verb() == Verb.VACUUM && !nested.isOpen()) return Optional.of(StatementRunner.EMPTY);
+        var imitates = inStep ? statement.endsTransaction() : statement.verb().controlsTransaction();
+        return imitates ? nested.imitate(statement) : Optional.empty();
     }
 
     /// Refuses what the last `CREATE` has made, as SQLite's defensive mode would: if such a trigger fails, FTS5 can
@@ -175,19 +214,6 @@ final class DraftRunner {
         writer.run("ROLLBACK");
         writer.attempt(statement.text());
         beginTransaction();
-    }
-
-    private void open() {
-        if (!inTransaction) writer.run("SAVEPOINT rqlite_draft");
-        inTransaction = true;
-    }
-
-    // the client may have released an outer savepoint, and ours with it
-    private void close(boolean undo) {
-        if (!inTransaction) return;
-        inTransaction = false;
-        if (undo) writer.attempt("ROLLBACK TO rqlite_draft");
-        writer.attempt("RELEASE rqlite_draft");
     }
 
     private static long size(StatementResult result) {

@@ -3,10 +3,12 @@ package org.rqlite.engine.sqlite;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.rqlite.api.StatementResult;
 import org.rqlite.engine.log.ConnectionState;
+import org.rqlite.engine.log.LoggedRequest;
 import org.rqlite.engine.sql.ScriptCache;
 
 /// A second writing connection that never commits. It serves one schema and one set of connection settings, and is
@@ -49,6 +51,10 @@ final class Drafter implements AutoCloseable {
                 && original.state().settings().equals(settings);
     }
 
+    int level() {
+        return writer.level();
+    }
+
     SmallWrites smallWrites() {
         try {
             return SmallWrites.read(writer.connection());
@@ -77,11 +83,11 @@ final class Drafter implements AutoCloseable {
         writer.run("SAVEPOINT rqlite_transaction");
     }
 
-    /// Runs a request of one text in an open draft.
+    /// Runs a request of one text, or a commit, in an open draft.
     ///
     /// @return its result, unless the draft is of no further use
     TransactionDraft.Outcome step(DraftRequest request, DraftWatch watch) {
-        var stop = run(request, watch);
+        var stop = run(request, watch, runner::step);
         if (stop.isPresent()) return new TransactionDraft.Outcome.Stopped(stop.get());
         var result = writer.refusal()
                 .<StatementResult>map(why -> why)
@@ -89,7 +95,7 @@ final class Drafter implements AutoCloseable {
         if (result instanceof StatementResult.Failed failed
                 && (runner.wasRestarted() || writer.refusal().isPresent()))
             return new TransactionDraft.Outcome.Undone(failed);
-        return new TransactionDraft.Outcome.Ran(result);
+        return new TransactionDraft.Outcome.Ran(result, writer.counters().rowidOfRequest());
     }
 
     boolean leavesTraces(DraftRequest request) {
@@ -125,12 +131,12 @@ final class Drafter implements AutoCloseable {
                 if (ended > 0) break;
                 traces = true;
             }
-            var stop = run(request, watch);
+            var stop = run(request, watch, runner::run);
             if (stop.isPresent()) return ended > 0 ? new Draft.Ended(ended, current) : withResults(stop.get());
             var sawEarlier =
                     !runner.wasRestarted() || request.request().statements().size() == 1;
             if (ended == 0 || sawEarlier) ended++;
-            if (traces || runner.wasRestarted() || System.nanoTime() - begun > DraftWatch.SHORT_NANOS) break;
+            if (traces || runner.isSpoiled() || System.nanoTime() - begun > DraftWatch.SHORT_NANOS) break;
         }
         runner.rollBack();
         // a long draft has filled a cache that short ones do not need
@@ -142,12 +148,12 @@ final class Drafter implements AutoCloseable {
         return stop instanceof Draft.OutOfBudget used ? new Draft.OutOfBudget(used.text(), runner.results()) : stop;
     }
 
-    private Optional<Draft> run(DraftRequest request, DraftWatch watch) {
+    private Optional<Draft> run(DraftRequest request, DraftWatch watch, BiConsumer<LoggedRequest, DraftWatch> work) {
         limit(request.roomBytes());
         writer.capture().beginDrafted(request.roomBytes() / NOTE_COPIES);
         watch.beginRequest(request);
         try {
-            runner.run(request.request(), watch);
+            work.accept(request.request(), watch);
         } catch (ApplyStoppedException _) {
             // the watch knows why
         } catch (SqliteException e) {

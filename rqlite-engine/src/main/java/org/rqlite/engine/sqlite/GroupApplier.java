@@ -23,8 +23,13 @@ final class GroupApplier {
     private final ScriptCache scripts;
     private final RequestRunner runner;
     private final int groupRequestsMax;
-    // texts that made a group fail; they run alone, so that nobody can double the others' work for ever
-    private final Map<String, Boolean> hostile = new LinkedHashMap<>();
+    // texts that made a group fail, so that nobody can double the others' work for ever
+    private final Map<String, Precaution> hostile = new LinkedHashMap<>();
+
+    private enum Precaution {
+        SAVEPOINTS,
+        ALONE
+    }
 
     GroupApplier(Writer writer, ScriptCache scripts, int groupRequestsMax) {
         this.writer = writer;
@@ -90,8 +95,11 @@ final class GroupApplier {
         for (var request : requests) {
             bytes += size(request);
             if (!results.isEmpty() && (bytes > GROUP_SIZE_MAX || isolated(request))) break;
-            var result = runner.inGroup(request);
+            var mode = Mode.inGroup(writer);
+            var result = runner.inGroup(request, needs(request, Precaution.SAVEPOINTS) ? mode.withSavepoints() : mode);
             if (result.isEmpty()) {
+                var precaution = runner.isTroubled() ? Precaution.ALONE : Precaution.SAVEPOINTS;
+                for (var text : request.statements()) remember(text.sql(), precaution);
                 giveUp(insertId, rows, fence);
                 return applyAround(requests, results.size());
             }
@@ -119,13 +127,13 @@ final class GroupApplier {
         var results = new ArrayList<RequestResult>(culprit + 1);
         while (results.size() < culprit) results.addAll(applyGroup(requests.subList(results.size(), culprit)));
         results.add(runner.alone(requests.get(culprit)));
-        for (var text : requests.get(culprit).statements()) remember(text.sql());
+
         return results;
     }
 
-    private void remember(String sql) {
+    private void remember(String sql, Precaution precaution) {
         if (sql.length() > HOSTILE_TEXT_LENGTH_MAX) return;
-        hostile.put(sql, true);
+        hostile.put(sql, precaution);
         if (hostile.size() > HOSTILE_TEXTS_MAX)
             hostile.remove(hostile.keySet().iterator().next());
     }
@@ -135,8 +143,13 @@ final class GroupApplier {
         if (writer.state().foreignKeys() && writer.schema().deferredConstraints()) return true;
         for (var text : request.statements()) {
             if (scripts.script(text.sql()).isolated()) return true;
-            if (!hostile.isEmpty() && hostile.containsKey(text.sql())) return true;
         }
+        return needs(request, Precaution.ALONE);
+    }
+
+    private boolean needs(LoggedRequest request, Precaution precaution) {
+        if (hostile.isEmpty()) return false;
+        for (var text : request.statements()) if (hostile.get(text.sql()) == precaution) return true;
         return false;
     }
 

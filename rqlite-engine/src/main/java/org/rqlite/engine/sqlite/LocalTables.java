@@ -20,8 +20,7 @@ final class LocalTables {
     private static final String OPTIMIZE = "pragma_optimize"; // the only one that changes the database when it is read
     private static final Failed OPTIMIZES = new Failed(
             ResultCodes.ERROR, OPTIMIZE + " is not supported: it differs from node to node; use PRAGMA optimize");
-    private static final int OPCODE = 1; // columns of EXPLAIN
-    private static final int P4 = 5;
+    private static final Set<String> OPENS_VIRTUAL_TABLE = Set.of("VOpen", "VUpdate");
 
     private final SqliteConnection connection;
     private final SchemaFacts schema;
@@ -88,15 +87,9 @@ final class LocalTables {
     /// @return no address if the statement does not compile; it then fails by itself
     private Set<String> virtualTablesOf(String sql) {
         var addresses = new HashSet<String>();
-        try (var program = connection.prepare("EXPLAIN " + sql)) {
-            while (program.step()) {
-                var opcode = Texts.fromUtf8(program.columnBytes(OPCODE));
-                if (opcode.equals("VOpen") || opcode.equals("VUpdate"))
-                    addresses.add(Texts.fromUtf8(program.columnBytes(P4)));
-            }
-        } catch (SqliteException e) {
-            ResultCodes.haltIfBroken(e);
-        }
+        Program.read(connection, sql, instruction -> {
+            if (OPENS_VIRTUAL_TABLE.contains(instruction.opcode())) addresses.add(instruction.text());
+        });
         return addresses;
     }
 }

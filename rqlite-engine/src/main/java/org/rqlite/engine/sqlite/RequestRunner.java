@@ -22,7 +22,7 @@ import org.rqlite.engine.sql.Verb;
 final class RequestRunner {
     private static final Failed LEFT_OPEN =
             new Failed(0, "transaction was left open and has been rolled back: end it within the same request");
-    private static final Failed ENDS_TRANSACTION =
+    static final Failed ENDS_TRANSACTION =
             new Failed(0, "cannot end a transaction that the request itself was asked to be");
 
     private final Writer writer;
@@ -33,7 +33,7 @@ final class RequestRunner {
     RequestRunner(Writer writer, ScriptCache scripts) {
         this.writer = writer;
         this.scripts = scripts;
-        texts = new TextRunner(writer, scripts);
+        texts = new TextRunner(writer, scripts, StatementRunner.Drafting.NONE);
         transactions = new TransactionRunner(writer, scripts, texts);
     }
 
@@ -45,19 +45,19 @@ final class RequestRunner {
     /// Runs a request within the open transaction.
     ///
     /// @return empty if the whole transaction must be given up: this request needs to run alone
-    Optional<RequestResult> inGroup(LoggedRequest request) {
+    Optional<RequestResult> inGroup(LoggedRequest request, Mode mode) {
         if (transactions.refuses(request)) return Optional.of(LoggedTransaction.REFUSED);
         begin(request);
         if (request.transaction()) writer.run("SAVEPOINT rqlite_request");
-        var kept = new Compiled.Kept(writer.statements());
+
         var results = new ArrayList<StatementResult>();
-        if (request.drafted().isPresent()) results.add(transactions.run(request, kept));
+        if (request.drafted().isPresent()) results.add(transactions.run(request, mode));
         for (var text : plainTexts(request)) {
             if (text.sql().isEmpty()) continue;
-            results.add(texts.run(text, request.kind(), kept, false));
-            if (isTroubled() || failed(request, results)) break;
+            results.add(texts.run(text, request.kind(), mode));
+            if (isTroubled() || writer.needsUndo() || failed(request, results)) break;
         }
-        if (isTroubled()) return Optional.empty();
+        if (isTroubled() || (writer.needsUndo() && !request.transaction())) return Optional.empty();
         if (request.transaction()) {
             if (failed(request, results)) {
                 writer.run("ROLLBACK TO rqlite_request");
@@ -75,7 +75,8 @@ final class RequestRunner {
         return request.drafted().isPresent() ? List.of() : request.statements();
     }
 
-    private boolean isTroubled() {
+    /// Whether the last request has done what no savepoint can keep from the others in its group.
+    boolean isTroubled() {
         return writer.rolledBack()
                 || writer.refusal().isPresent()
                 || writer.steps().reached();
@@ -125,11 +126,11 @@ final class RequestRunner {
         writer.run("BEGIN IMMEDIATE");
         writer.clearTrouble();
         var results = new ArrayList<StatementResult>();
-        if (request.drafted().isPresent())
-            results.add(transactions.run(request, new Compiled.Fresh(writer.connection())));
+        if (request.drafted().isPresent()) results.add(transactions.run(request, Mode.alone(writer)));
         for (var text : plainTexts(request)) {
             if (text.sql().isEmpty()) continue;
-            var result = endsTransaction(text) ? ENDS_TRANSACTION : runAlone(text, request.kind(), false);
+            var ends = scripts.script(text.sql()).endsTransaction();
+            var result = ends ? ENDS_TRANSACTION : runAlone(text, request.kind(), Mode.alone(writer));
             results.add(writer.refusal().<StatementResult>map(why -> why).orElse(result));
             if (stops(request, results.getLast()) || writer.rolledBack()) break;
         }
@@ -149,7 +150,7 @@ final class RequestRunner {
         var results = new ArrayList<StatementResult>();
         for (var text : request.statements()) {
             if (text.sql().isEmpty()) continue;
-            results.add(runAlone(text, request.kind(), true));
+            results.add(runAlone(text, request.kind(), Mode.alone(writer).withSavepoints()));
             if (failed(request, results)) break;
         }
         var control = has(request, statement -> statement.verb().controlsTransaction());
@@ -162,27 +163,15 @@ final class RequestRunner {
         return new RequestResult.Answered(results);
     }
 
-    private StatementResult runAlone(Statement text, Request.Kind kind, boolean guarded) {
+    private StatementResult runAlone(Statement text, Request.Kind kind, Mode mode) {
         var reads = kind == Request.Kind.QUERY || scripts.script(text.sql()).readOnly();
         if (writer.steps().reached()) return StepBudget.usedUp(reads);
-        return texts.run(text, kind, new Compiled.Fresh(writer.connection()), guarded);
+        return texts.run(text, kind, mode);
     }
 
     private void begin(LoggedRequest request) {
-        texts.beginCounters(request);
-        writer.functions().begin(request.timeMillis(), request.seed());
-        writer.steps().begin(request.stepBudget());
         texts.begin(request);
         writer.capture().beginRequest(request);
-        writer.clearTrouble();
-    }
-
-    private boolean endsTransaction(Statement text) {
-        return scripts.script(text.sql()).statements().stream().anyMatch(statement -> switch (statement.verb()) {
-            case COMMIT, END -> true;
-            case ROLLBACK -> !statement.features().contains(Feature.TO_SAVEPOINT);
-            default -> false;
-        });
     }
 
     private static boolean stops(LoggedRequest request, StatementResult result) {

@@ -23,6 +23,8 @@ public final class ResultCodes {
     static final int TOO_BIG = 18;
 
     private static final int CONSTRAINT = 19;
+    // CONSTRAINT_FOREIGNKEY, CONSTRAINT_PINNED and CONSTRAINT_DATATYPE
+    private static final Set<Integer> WITHOUT_RESOLUTION = Set.of(787, 2835, 3091);
     private static final int CORRUPT = 11;
     private static final int CANNOT_OPEN = 14;
     private static final int NOT_A_DATABASE = 26;
@@ -64,6 +66,15 @@ public final class ResultCodes {
                     case CORRUPT, NOT_A_DATABASE -> Halt.Reason.CORRUPT;
                     default -> Halt.Reason.DEFECT;
                 });
+    }
+
+    /// Whether a row change that has failed so within a transaction may have left rows that it would not leave
+    /// outside one.
+    ///
+    /// SQLite keeps a statement journal for the constraints that have a conflict resolution, and keeps rows on
+    /// purpose if that is `FAIL`. For other errors it may rely on the rollback of the implicit transaction.
+    static boolean mayLeaveRows(SqliteException error) {
+        return error.primaryCode() != CONSTRAINT || WITHOUT_RESOLUTION.contains(error.code());
     }
 
     /// Whether a damaged file could be the cause of an error.

@@ -38,6 +38,7 @@ final class SchemaFacts {
     private boolean counters;
     private boolean statistics;
     private boolean samples;
+    private boolean sequences;
     private boolean pages;
     private boolean indexedLike;
     private Set<String> indexedTimeFunctions = Set.of();
@@ -132,6 +133,12 @@ final class SchemaFacts {
         return indexedTimeFunctions;
     }
 
+    /// Whether a table has, or once had, `AUTOINCREMENT`.
+    boolean hasSequences() {
+        refresh();
+        return sequences;
+    }
+
     /// Whether the planner has statistics.
     boolean hasStatistics() {
         refresh();
@@ -163,6 +170,7 @@ final class SchemaFacts {
         counters = false;
         statistics = false;
         samples = false;
+        sequences = false;
         pages = false;
         indexedLike = false;
         var indexed = new HashSet<String>();
@@ -175,6 +183,7 @@ final class SchemaFacts {
                 var table = Texts.fromUtf8(statement.columnBytes(2));
                 statistics |= table.equals("sqlite_stat1");
                 samples |= table.equals("sqlite_stat4");
+                sequences |= table.equals("sqlite_sequence");
                 pages |= table.equalsIgnoreCase("dbstat");
                 var timed = add("main", table, Texts.fromUtf8(statement.columnBytes(0)), indexed);
                 if (!timed.isEmpty())

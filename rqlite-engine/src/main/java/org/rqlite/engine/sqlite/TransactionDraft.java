@@ -2,6 +2,7 @@
 package org.rqlite.engine.sqlite;
 
 import java.io.IOException;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import org.rqlite.api.StatementResult;
 
@@ -24,7 +25,9 @@ public final class TransactionDraft {
     /// What became of a statement.
     public sealed interface Outcome {
         /// It has succeeded or failed, and the draft goes on.
-        record Ran(StatementResult result) implements Outcome {}
+        ///
+        /// @param rowid what `last_insert_rowid()` says from now on; empty if that is as before
+        record Ran(StatementResult result, OptionalLong rowid) implements Outcome {}
 
         /// It has failed in a way that undoes the whole transaction, as `OR ROLLBACK` does.
         record Undone(StatementResult.Failed failure) implements Outcome {}
@@ -91,6 +94,22 @@ public final class TransactionDraft {
         traces = true;
         end();
         return outcome;
+    }
+
+    /// Runs a commit that is proposed and not yet applied, as the log will. The draft is then known by its next
+    /// fence.
+    ///
+    /// @return false if it has not succeeded; the draft is then gone
+    public boolean redo(DraftRequest commit) throws IOException {
+        goOn(commit.request().drafted().orElseThrow().nextFence());
+        if (run(commit) instanceof Outcome.Ran ran && ran.result() instanceof StatementResult.Selected) return true;
+        end();
+        return false;
+    }
+
+    /// The feature level by whose rules it runs statements.
+    public int level() {
+        return open().level();
     }
 
     /// Whether another transaction may be drafted on top of it before it is applied.

@@ -45,18 +45,23 @@ record TransactionRunner(Writer writer, ScriptCache scripts, TextRunner texts) {
         return false;
     }
 
+    /// The mode of a step, after whose failure its transaction goes on.
+    Mode forStep(Mode mode) {
+        return writer.undoesFailures() ? mode.withSavepoints() : mode;
+    }
+
     /// Runs the statements within SQLite's transaction, up to one that ends otherwise than in the draft.
     ///
     /// @return what they have changed together, or why all must be undone
-    StatementResult run(LoggedRequest request, Compiled compiled) {
+    StatementResult run(LoggedRequest request, Mode mode) {
         var steps = request.drafted().orElseThrow().steps();
         var all = Changes.NONE;
         for (var i = 0; i < steps.size(); i++) {
             var step = request.step(i);
-            texts.beginCounters(step);
-            writer.functions().begin(step.timeMillis(), step.seed());
-            writer.steps().begin(step.stepBudget());
-            var result = texts.run(request.statements().get(i), step.kind(), compiled, false);
+            texts.beginStep(step);
+            // in a group there are no virtual tables, so only a failure can tell whether there was a savepoint
+            var stepMode = mode.grouped() && !steps.get(i).fails() ? mode : forStep(mode);
+            var result = texts.run(request.statements().get(i), step.kind(), stepMode);
             if (writer.refusal().isPresent()) return writer.refusal().get();
             if (writer.steps().reached()) return StepBudget.usedUp(false);
             if (result instanceof Selected selected) {

@@ -33,6 +33,7 @@ final class Writer implements AutoCloseable {
     private static final int RECONNECTS_VIRTUAL_TABLES = 4;
     private static final int REFUSES_LOCAL_TABLES = 4;
     private static final int KEEPS_FENCE = 4;
+    private static final int UNDOES_FAILURES = 5;
 
     // or a request would be charged for loading it
     private static final String LOADS_SCHEMA = "SELECT count(*) FROM sqlite_schema";
@@ -40,7 +41,7 @@ final class Writer implements AutoCloseable {
     private static final int CHECKPOINT_TIMEOUT_MILLIS = 250;
 
     private final SqliteConnection connection;
-    private final DamageCheck damage;
+    private final EngineConfig config;
     private final StatementCache statements;
     private final StepCounter steps = new StepCounter();
     private final RequestFunctions functions;
@@ -53,6 +54,7 @@ final class Writer implements AutoCloseable {
     private boolean rolledBack; // a whole transaction, by SQLite or by us
     private long rollbacks; // how often that has happened
     private Optional<Failed> refusal = Optional.empty(); // of what the last statement did
+    private boolean halfway; // the last statement has failed, and may have left rows
     private final IndexedTimes indexedTimes;
     private boolean statisticsChanged; // since the last call of `beginStatistics`
     private boolean keepsLike; // has never run the pragma, see SchemaFacts#indexesLike
@@ -60,8 +62,8 @@ final class Writer implements AutoCloseable {
     private volatile Optional<Applying> applying = Optional.empty(); // read by any thread
     private volatile boolean stopped; // set by any thread
 
-    private Writer(SqliteConnection connection, ConnectionState state, DamageCheck damage) {
-        this.damage = damage;
+    private Writer(SqliteConnection connection, ConnectionState state, EngineConfig config) {
+        this.config = config;
         this.connection = connection;
         this.state = state;
         fence = state.fence();
@@ -81,6 +83,7 @@ final class Writer implements AutoCloseable {
     }
 
     private void changed(boolean inserted, String table, long rowid) {
+        if (undoesFailures() && table.equals(Counters.TABLE)) return;
         if (rowid == Long.MAX_VALUE) refusal = Optional.of(HIGHEST_ROWID);
         indexedTimes.changed(table, rowid);
         if (inserted) counters.inserted(rowid);
@@ -106,7 +109,7 @@ final class Writer implements AutoCloseable {
         connection.run("PRAGMA cache_size = -65536");
         connection.run("PRAGMA temp_store = FILE");
         ClientLimits.set(connection, config);
-        var writer = new Writer(connection, state, config.damage());
+        var writer = new Writer(connection, state, config);
         writer.keepsLike = !state.caseSensitiveLike() && writer.schema.indexesLike();
         writer.keepsLike |= connection.extensions().replaceLike(); // the pragma would put SQLite's own back
         for (var pragma : state.pragmas())
@@ -146,7 +149,11 @@ final class Writer implements AutoCloseable {
     }
 
     DamageCheck damage() {
-        return damage;
+        return config.damage();
+    }
+
+    EngineConfig config() {
+        return config;
     }
 
     int level() {
@@ -208,7 +215,29 @@ final class Writer implements AutoCloseable {
         refusal = Optional.of(why);
     }
 
+    /// Whether the level is one at which a failed statement is undone, and our savepoints leave no trace (S18).
+    boolean undoesFailures() {
+        return level >= UNDOES_FAILURES;
+    }
+
+    /// The last statement has failed, and may have left rows.
+    void failedHalfway() {
+        halfway = undoesFailures();
+    }
+
+    /// Whether the transaction holds rows of a statement that has failed halfway.
+    boolean needsUndo() {
+        return halfway;
+    }
+
+    /// The rows of the last statement were taken back.
+    void undone() {
+        halfway = false;
+        counters.undone();
+    }
+
     void clearTrouble() {
+        halfway = false;
         rolledBack = false;
         refusal = Optional.empty();
     }
@@ -262,6 +291,7 @@ final class Writer implements AutoCloseable {
 
     /// Before a statement runs.
     void beginStatement(SqlStatement statement) {
+        if (undoesFailures()) counters.align(statement, schema.virtualTables());
         var functions = schema.indexedTimeFunctions();
         if (!statement.indexedTimeFunctions().isEmpty()) {
             functions = new HashSet<>(functions);
@@ -338,7 +368,7 @@ final class Writer implements AutoCloseable {
         } catch (SqliteException e) {
             checkNotStopped();
             ResultCodes.haltIfBroken(e);
-            damage.notice(e);
+            damage().notice(e);
             return Optional.of(e);
         }
     }
@@ -369,16 +399,6 @@ final class Writer implements AutoCloseable {
                 !connection.extensions().replaceLike() && number("SELECT 'a' LIKE 'A'") == 0,
                 state.lastInsertId(),
                 state.fence());
-    }
-
-    /// Whether SQLITE_FULL may mean that AUTOINCREMENT has used up its numbers, which every node meets
-    /// alike.
-    boolean sequenceExhausted() {
-        try {
-            return number("SELECT count(*) FROM main.sqlite_sequence WHERE seq >= 9223372036854775807") > 0;
-        } catch (SqliteException e) {
-            return false; // no such table
-        }
     }
 
     /// Writes all of the WAL into the main file and forces it.

@@ -65,7 +65,7 @@ class EntryCodecTest {
                 .isInstanceOfSatisfying(
                         UnknownEntryException.class,
                         e -> assertThat(e.version()).isEqualTo(7))
-                .hasMessage("entry of version 7 needs a later release, this one knows version 4");
+                .hasMessage("entry of version 7 needs a later release, this one knows version 5");
     }
 
     @Test

@@ -60,7 +60,11 @@ final class RandomEntries {
             var statements = some(0, 4, this::statement);
             var steps = statements.stream()
                     .map(_ -> new LoggedTransaction.Step(
-                            random.nextLong(), random.nextLong(), random.nextLong(), random.nextBoolean()))
+                            random.nextLong(),
+                            random.nextLong(),
+                            random.nextLong(),
+                            random.nextBoolean(),
+                            random.nextInt(3)))
                     .toList();
             return LoggedRequest.commit(
                     statements, new LoggedTransaction(random.nextLong(), random.nextLong(), steps), 1000, key());

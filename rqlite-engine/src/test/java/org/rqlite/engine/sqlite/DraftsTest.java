@@ -161,6 +161,25 @@ class DraftsTest {
         assertThat(draft(budgeted(before + ENDLESS))).isEqualTo(new Draft.OutOfBudget(0, List.of()));
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SAVEPOINT a; INSERT INTO u VALUES(1); ROLLBACK",
+                "SAVEPOINT a; SAVEPOINT A; INSERT INTO u VALUES(1); RELEASE a",
+                "COMMIT; INSERT INTO u VALUES(1)",
+                "BEGIN; BEGIN; INSERT INTO u VALUES(1); COMMIT",
+                "BEGIN; VACUUM; INSERT INTO u VALUES(1); COMMIT",
+                "INSERT INTO u VALUES(1), ('x')"
+            })
+    void aRowThatTheLogWillNotKeepDoesNotHideARunaway(String before) {
+        db.execute("CREATE TABLE u(x INT) STRICT");
+        var endsOnlyWithRow =
+                "INSERT INTO t WITH RECURSIVE c(x) AS (VALUES(1) UNION ALL SELECT x + 1 FROM c WHERE NOT EXISTS (SELECT 1 FROM u)) SELECT count(*) FROM c";
+
+        assertThat(draft(budgeted(before, "ROLLBACK", endsOnlyWithRow))).isInstanceOf(Draft.OutOfBudget.class);
+        assertThat(ended(draft(budgeted(before), budgeted(endsOnlyWithRow)))).isEqualTo(1);
+    }
+
     @Test
     void nothingIsCommittedAfterSqliteHasRolledTheDraftBack() throws IOException {
         db.execute("CREATE TABLE u(x UNIQUE)", "INSERT INTO u VALUES(1)");

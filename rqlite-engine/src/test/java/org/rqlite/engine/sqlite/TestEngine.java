@@ -220,7 +220,7 @@ final class TestEngine implements AutoCloseable {
         return new Failed(code, message);
     }
 
-    private static List<String> lines(Selected selected) {
+    static List<String> lines(Selected selected) {
         return selected.rows().stream()
                 .map(row -> String.join("|", row.stream().map(TestEngine::text).toList()))
                 .toList();

@@ -119,7 +119,7 @@ class TransactionModelTest {
         var texts = List.of(Statement.of("UPDATE c SET n = " + (read.value() + 1)), Statement.of("UPDATE c SET n = -1"))
                 .subList(0, fails ? 2 : 1);
         var steps = texts.stream()
-                .map(_ -> new LoggedTransaction.Step(0, 0, 0, false))
+                .map(_ -> new LoggedTransaction.Step(0, 0, 0, false, 1))
                 .toList();
         return LoggedRequest.commit(
                 texts, new LoggedTransaction(fence, random.nextLong(), steps), 1_000_000, Optional.empty());

@@ -18,6 +18,7 @@ import org.rqlite.engine.log.EntryCodec;
 import org.rqlite.engine.log.EntryFormatException;
 import org.rqlite.engine.log.ExtensionSet;
 import org.rqlite.engine.log.LoggedRequest;
+import org.rqlite.engine.log.LoggedTransaction;
 import org.rqlite.engine.log.ReplicatedRecord;
 import org.rqlite.engine.log.RequestResult;
 import org.rqlite.engine.log.TermIndex;
@@ -270,11 +271,7 @@ public final class EntryApplier {
                 setForeignKeys(founding.connection().foreignKeys());
                 database.raise(founding.featureLevel());
             }
-            case Entry.LevelRaised raised -> {
-                group.run(); // by the rules before it
-                group.record = Optional.of(group.founded().after(raised));
-                database.raise(group.founded().featureLevel());
-            }
+            case Entry.LevelRaised raised -> raise(raised, group);
             case Entry.ForeignKeysSet set -> {
                 group.run(); // by the setting before it
                 group.record = Optional.of(group.founded().after(set));
@@ -286,6 +283,17 @@ public final class EntryApplier {
             case Entry.RecordChange change ->
                 group.record = Optional.of(group.founded().after(change));
         }
+    }
+
+    private void raise(Entry.LevelRaised raised, Group group) {
+        group.run(); // by the rules before it
+        var after = group.founded().after(raised);
+        database.raise(after.featureLevel());
+        if (after.featureLevel() >= LoggedTransaction.ROW_LIMITS) {
+            write(List.of()); // moves the fence, because a transaction may have been drafted by the earlier rules (T1)
+            after = withFence(after, database.connectionState().fence());
+        }
+        group.record = Optional.of(after);
     }
 
     private void capture(TermIndex at, Entry.SectionSet set, Group group) {

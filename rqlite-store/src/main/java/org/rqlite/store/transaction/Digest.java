@@ -50,6 +50,12 @@ final class Digest implements ResultSink {
         return this;
     }
 
+    /// Notes the last rowid that the statement has set, even if it then failed.
+    Digest leaving(OptionalLong last) {
+        rowid = last;
+        return this;
+    }
+
     /// 32 hexadecimal digits; empty if the statement has failed by accident, and so is no part of its transaction.
     String text() {
         return text;
@@ -112,7 +118,7 @@ final class Digest implements ResultSink {
 
     @Override
     public void changed(Changes changes) {
-        rowid = changes.rowid();
+
         var told = tellsRowid ? changes : new Changes(changes.rowsAffected(), OptionalLong.empty());
         add('a', told.rowsAffected());
         told.rowid().ifPresent(id -> add('d', id));

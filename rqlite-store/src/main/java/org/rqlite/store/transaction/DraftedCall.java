@@ -102,9 +102,9 @@ final class DraftedCall implements AutoCloseable {
         var transcript = transaction.transcript;
         while (results.size() < steps.size()) {
             var step = steps.get(results.size());
-            var result = run(draft, step, transcript.size()).orElse(null);
-            if (result == null) return stopped();
-            var digest = new Digest(step.check().rowid(), null).of(result);
+            var ran = run(draft, step, transcript.size()).orElse(null);
+            if (ran == null) return stopped();
+            var digest = digest(step, ran);
             var size = step.isExpected() ? 0 : digest.size();
             resultBytes += size;
             if (parts.resultBytes().addAndGet(size) > parts.resultBytesMax() && resultBytes > RESULT_BYTES_SMALL) {
@@ -117,11 +117,15 @@ final class DraftedCall implements AutoCloseable {
             if (fatal != null) return Progress.DONE;
             transcript.add(step, digest, false);
             var rechecked = step.isExpected() && !digest.text().isEmpty();
-            results.add(rechecked ? new StatementResult.Executed(0, 0, 0) : result);
+            results.add(rechecked ? new StatementResult.Executed(0, 0, 0) : ran.result());
             if (results.getLast() instanceof Failed) break;
         }
         transaction.carriesOthers = draft.carriesOthers();
         return Progress.DONE;
+    }
+
+    private static Digest digest(Step step, Outcome.Ran ran) {
+        return new Digest(step.check().rowid(), null).of(ran.result()).leaving(ran.rowid());
     }
 
     private Progress stopped() {
@@ -136,6 +140,7 @@ final class DraftedCall implements AutoCloseable {
         }
         draft.goOn(transaction.nextFence);
         var transcript = transaction.transcript;
+        transcript.draftedAtLevel(draft.level());
         var unchanged = base.is(transaction.draftedAt);
         var from = base.is(transaction.pinnedAt) ? transcript.pinned() : 0;
         if (!unchanged && from < transcript.size()) parts.counters().rechecked();
@@ -144,34 +149,30 @@ final class DraftedCall implements AutoCloseable {
         for (var i = from; i < transcript.size(); i++) {
             var step = transcript.step(i);
             if (unchanged && !step.writes()) continue;
-            var result = run(draft, step, i).orElse(null);
-            if (result == null) return false;
-            transcript.recheck(i, new Digest(step.check().rowid(), null).of(result));
+            var ran = run(draft, step, i).orElse(null);
+            if (ran == null) return false;
+            transcript.recheck(i, digest(step, ran));
         }
         transaction.draftedAt = OptionalLong.of(base.fence());
         return true;
     }
 
     private boolean redo(TransactionDraft draft, Reservations.Pending pending) throws IOException {
-        for (var i = 0; i < pending.commit().statements().size(); i++) {
-            var limited = DraftLoop.limited(
-                    pending.commit().step(i), Duration.ZERO, parts.writeBudget(), draft.roomBytes(), Optional::empty);
-            if (!(draft.run(limited) instanceof Outcome.Ran)) return false;
-        }
-        return true;
+        return draft.redo(DraftLoop.limited(
+                pending.commit(), Duration.ZERO, parts.writeBudget(), draft.roomBytes(), Optional::empty));
     }
 
     /// @param index of the step in the transcript
     /// @return empty if the draft is gone
-    private Optional<StatementResult> run(TransactionDraft draft, Step step, int index) throws IOException {
+    private Optional<Outcome.Ran> run(TransactionDraft draft, Step step, int index) throws IOException {
         var request = step.request(transaction.transcript.lastInsertIdBefore(index));
         var begun = System.nanoTime();
         var outcome = draft.run(
                 DraftLoop.limited(request, step.dbTimeout(), parts.writeBudget(), draft.roomBytes(), cancelled));
         if (step.writes()) transaction.writeNanos += System.nanoTime() - begun;
         switch (outcome) {
-            case Outcome.Ran(var result) -> {
-                return Optional.of(result);
+            case Outcome.Ran ran -> {
+                return Optional.of(ran);
             }
             case Outcome.Undone(var failure) -> {
                 if (index < transaction.transcript.size() || step.isExpected())

@@ -19,6 +19,7 @@ final class Transcript {
     private int pinned; // so many of the first lines ran on a pin
     private long pinnedBytes;
     private boolean writes;
+    private boolean logsRowLimits;
 
     /// @param lastInsertId after the step. It may change in a recheck, if the client was not told.
     private record Line(Step step, String digest, boolean failed, long lastInsertId) {}
@@ -42,6 +43,12 @@ final class Transcript {
 
     boolean writes() {
         return writes;
+    }
+
+    /// Notes the feature level of its draft. Raising the level moves the fence, so that is the level of its commit
+    /// too.
+    void draftedAtLevel(int level) {
+        logsRowLimits = level >= LoggedTransaction.ROW_LIMITS;
     }
 
     Step step(int index) {
@@ -93,7 +100,8 @@ final class Transcript {
                     step.timeMillis(),
                     step.seed(),
                     lastInsertIdBefore(i),
-                    lines.get(i).failed()));
+                    lines.get(i).failed(),
+                    logsRowLimits ? step.check().rowsMax() : 1));
             budget = Math.max(budget, step.stepBudget());
         }
         // a statement that is compiled anew takes a few steps more than in the draft
