@@ -40,6 +40,13 @@ public record ConnectionState(
         return new ConnectionState(on, recursiveTriggers, caseSensitiveLike, lastInsertId, fence);
     }
 
+    /// The same settings with `case_sensitive_like` off.
+    ///
+    /// @return a changed copy
+    public ConnectionState withoutCaseSensitiveLike() {
+        return new ConnectionState(foreignKeys, recursiveTriggers, false, lastInsertId, fence);
+    }
+
     /// The same settings after other writes.
     ///
     /// @param other in the place of [#fence()]

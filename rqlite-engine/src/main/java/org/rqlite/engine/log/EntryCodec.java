@@ -35,6 +35,7 @@ public final class EntryCodec {
     /// | 5 | a statement that fails halfway is undone; so is one whose returned rows are too large |
     /// | 5 | savepoints of our own do not show in `changes()` or `last_insert_rowid()` |
     /// | 5 | each statement of a transaction has its own limit of rows |
+    /// | 5 | `LIKE` in indexes and generated columns |
     public static final int VERSION = 5;
 
     private static final int FIRST = 1; // of all kinds of entries that there are

@@ -24,10 +24,9 @@ final class IndexedFunctions {
             "acos", "acosh", "asin", "asinh", "atan", "atan2", "atanh", "atn2", "cos", "cosh", "cot", "coth", "exp",
             "ln", "log", "log10", "log2", "pow", "power", "sin", "sinh", "tan", "tanh");
 
-    // after one of these words, LIKE was the name of a column
-    private static final Set<String> AFTER_A_NAME = Set.of(
-            "and", "as", "asc", "between", "collate", "desc", "else", "end", "escape", "glob", "in", "is", "isnull",
-            "not", "notnull", "or", "then", "when");
+    // an operand follows each of these words, so LIKE is the name of a column there
+    private static final Set<String> BEFORE_OPERAND =
+            Set.of("and", "between", "case", "collate", "else", "escape", "from", "is", "or", "then", "when", "where");
 
     private final String sql;
     private final List<Token> tokens;
@@ -121,8 +120,11 @@ final class IndexedFunctions {
     private boolean isLike(int at) {
         var next = tokens.get(at + 1);
         if (next.kind() == Kind.OPEN) return isOneOf(Set.of("like"), at);
-        if (!is(at, "LIKE") || next.kind() == Kind.SIGN || next.kind() == Kind.CLOSE) return false;
-        return next.kind() != Kind.WORD || !isOneOf(AFTER_A_NAME, at + 1);
+        if (!is(at, "LIKE") || next.kind() == Kind.CLOSE || next.isSign(',')) return false;
+        var before = at - (is(at - 1, "NOT") ? 2 : 1);
+        var kind = tokens.get(before).kind();
+        if (kind == Kind.WORD) return !isOneOf(BEFORE_OPERAND, before);
+        return kind != Kind.SIGN && kind != Kind.OPEN;
     }
 
     private boolean isOneOf(Set<String> names, int at) {

@@ -137,7 +137,7 @@ final class Capture {
         if (!on) return;
         if (schemaChanged) notes.keepOnly(triggers.noteTables());
         notes.drain(sink);
-        if (waitingBytes > KEPT_BYTES_MAX && !writer.schema().indexesLike()) writer.dropTemporary();
+        if (waitingBytes > KEPT_BYTES_MAX && !writer.like().hidesSchema()) writer.dropTemporary();
         else if (schemaChanged) installAgain();
         schemaChanged = false;
         waitingBytes = 0;

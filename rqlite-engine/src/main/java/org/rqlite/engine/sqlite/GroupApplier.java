@@ -19,12 +19,15 @@ final class GroupApplier {
     private static final int HOSTILE_TEXTS_MAX = 1024;
     private static final int HOSTILE_TEXT_LENGTH_MAX = 4096;
 
-    private final Writer writer;
     private final ScriptCache scripts;
-    private final RequestRunner runner;
+
     private final int groupRequestsMax;
     // texts that made a group fail, so that nobody can double the others' work for ever
     private final Map<String, Precaution> hostile = new LinkedHashMap<>();
+
+    private volatile Writer writer; // read by any thread
+    private volatile boolean stopped; // set by any thread
+    private RequestRunner runner;
 
     private enum Precaution {
         SAVEPOINTS,
@@ -48,10 +51,13 @@ final class GroupApplier {
                 var rest = requests.subList(results.size(), requests.size());
                 if (isolated(rest.getFirst())) {
                     results.add(runner.alone(rest.getFirst()));
+                    reopenIfNeeded();
                 } else {
                     results.addAll(applyGroup(rest));
                 }
             }
+            writer.checkNotStopped(); // an interruption may have passed for the failure of a request
+            writer.publishFence();
         } catch (SqliteException e) {
             throw unexpected(e);
         } catch (BrokenDatabaseException e) {
@@ -59,9 +65,31 @@ final class GroupApplier {
             throw e;
         }
         runner.end(); // not after a failure: the node's last message names the statement
-        writer.checkNotStopped(); // an interruption may have passed for the failure of a request
-        writer.publishFence();
         return results;
+    }
+
+    /// The present connection. Any thread.
+    Writer writer() {
+        return writer;
+    }
+
+    /// Interrupts the statement that runs, and all later ones. Any thread.
+    void stop() {
+        stopped = true;
+        writer.stop();
+    }
+
+    /// Goes by the rules of a feature level from now on (S5).
+    void raise(int level) {
+        writer.raise(level);
+        reopenIfNeeded();
+    }
+
+    private void reopenIfNeeded() {
+        if (!writer.like().needsNewConnection()) return;
+        writer = writer.reopen();
+        runner = new RequestRunner(writer, scripts);
+        if (stopped) writer.stop();
     }
 
     /// Captures changes by these rules from the next request on.

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.rqlite.api.BackupSink;
 import org.rqlite.api.Column;
@@ -31,6 +31,7 @@ final class Reader implements AutoCloseable {
     private static final String READS_SCHEMA = "SELECT count(*) FROM sqlite_schema";
     private static final String BEGINS_READING = "SELECT 1 FROM sqlite_schema LIMIT 1";
     private static final String BEGINS = "SAVEPOINT rqlite_read"; // a transaction, unless one is open already
+    private static final String SMALL_CACHE = "PRAGMA cache_size = -2048";
     private static final String FEWER = "; select fewer or smaller values";
     private static final int TOO_BIG = 18; // SQLITE_TOOBIG
     private static final Set<String> MAKE_BLOBS = Set.of("zeroblob", "randomblob");
@@ -43,43 +44,74 @@ final class Reader implements AutoCloseable {
             + " ifnull((SELECT name FROM sqlite_schema WHERE type = 'table' AND name = ?1 COLLATE NOCASE), '')"
             + " LIMIT ?2)"; // for dbstat no name would mean every name
 
-    private final SqliteConnection connection;
-    private final StatementCache statements;
+    private final EngineConfig config;
     private final ScriptCache scripts;
     private final LargeValues largeValues;
     private final int valueSizeMax;
     private final DamageCheck damage;
-    private final BooleanSupplier foreignKeys; // the writer's setting
+    private final Supplier<ReadSettings> settings;
+    private SqliteConnection connection; // replaced only while no limit is set
+    private StatementCache statements;
+    private boolean extra;
+    private boolean caseSensitiveLike;
+    private boolean holdsState; // from beginReading to unpin
     private @Nullable RequestFunctions functions; // of a pin, whose reads must be repeatable
     private ReadLimit limit = ReadLimit.NONE; // of the request that runs; written under this object's monitor
     private boolean qualified; // of the request that runs
     private @Nullable Exact exact; // likewise
 
-    private Reader(EngineConfig config, ScriptCache scripts, BooleanSupplier foreignKeys, LargeValues largeValues) {
-        connection = connect(config, foreignKeys.getAsBoolean());
-        this.foreignKeys = foreignKeys;
+    private Reader(EngineConfig config, ScriptCache scripts, Supplier<ReadSettings> settings, LargeValues largeValues) {
+        this.config = config;
+        connection = connect(config, settings.get().foreignKeys());
+        this.settings = settings;
         this.scripts = scripts;
         this.largeValues = largeValues;
         valueSizeMax = config.valueSizeMax();
         damage = config.damage();
-        limitValuesToHeap();
         statements = new StatementCache(connection);
+        equip();
+    }
+
+    private void equip() {
+        limitValuesToHeap();
         connection.define("last_insert_rowid", 0, false, call -> call.answer(exact == null ? 0 : exact.lastInsertId()));
         connection.onProgress(INTERVAL, () -> limit.reached());
     }
 
-    static Reader open(EngineConfig config, ScriptCache scripts, BooleanSupplier foreignKeys, LargeValues largeValues) {
-        return new Reader(config, scripts, foreignKeys, largeValues);
+    /// Takes `case_sensitive_like` over from the writer. Switching it off needs a new connection, see
+    /// [LikeSetting].
+    private void followWriter() {
+        var wanted = settings.get();
+        if (holdsState || wanted.caseSensitiveLike() == caseSensitiveLike) return;
+        if (wanted.caseSensitiveLike()) {
+            connection.run(READS_SCHEMA); // the one that it remembers may still index LIKE
+            connection.run(LikeSetting.ON);
+        } else {
+            var next = connect(config, wanted.foreignKeys());
+            close();
+            connection = next;
+            statements = new StatementCache(next);
+            functions = null;
+            equip();
+            if (extra) connection.run(SMALL_CACHE);
+        }
+        caseSensitiveLike = wanted.caseSensitiveLike();
+    }
+
+    static Reader open(
+            EngineConfig config, ScriptCache scripts, Supplier<ReadSettings> settings, LargeValues largeValues) {
+        return new Reader(config, scripts, settings, largeValues);
     }
 
     /// Opens a reader with a small cache, since there may be many of these.
     ///
     /// @throws OverloadedException if that fails, for example for lack of file descriptors
     static Reader openExtra(
-            EngineConfig config, ScriptCache scripts, BooleanSupplier foreignKeys, LargeValues largeValues) {
+            EngineConfig config, ScriptCache scripts, Supplier<ReadSettings> settings, LargeValues largeValues) {
         try {
-            var reader = open(config, scripts, foreignKeys, largeValues);
-            reader.connection.run("PRAGMA cache_size = -2048");
+            var reader = open(config, scripts, settings, largeValues);
+            reader.extra = true;
+            reader.connection.run(SMALL_CACHE);
             return reader;
         } catch (SqliteException e) {
             config.damage().notice(e);
@@ -134,6 +166,7 @@ final class Reader implements AutoCloseable {
     }
 
     boolean isBlank() {
+        followWriter();
         try (var statement = connection.prepare(
                 "SELECT 1 FROM sqlite_schema UNION ALL SELECT 1 FROM pragma_schema_version WHERE schema_version <> 0")) {
             return !statement.execute(SqliteStatement.NO_VALUES);
@@ -142,6 +175,7 @@ final class Reader implements AutoCloseable {
 
     /// Answers a request.
     void read(Request request, ReadLimit requestLimit, ResultSink results) {
+        followWriter();
         if (request.transaction()) connection.run(BEGINS);
         limitBy(requestLimit);
         qualified = request.qualified();
@@ -158,12 +192,14 @@ final class Reader implements AutoCloseable {
 
     /// Stays with the present state of the database until [#unpin].
     void pin() {
-        if (functions == null) functions = RequestFunctions.install(connection);
         beginReading();
+        if (functions == null) functions = RequestFunctions.install(connection);
     }
 
     /// The same with SQLite's own functions of time and chance.
     void beginReading() {
+        followWriter();
+        holdsState = true;
         connection.run("BEGIN");
         var first = statements.take(BEGINS_READING);
         try {
@@ -195,6 +231,7 @@ final class Reader implements AutoCloseable {
     }
 
     void unpin() {
+        holdsState = false;
         endTransaction();
     }
 
@@ -202,6 +239,7 @@ final class Reader implements AutoCloseable {
     ///
     /// @param tables the only ones; empty for all
     void dump(Set<String> tables, ReadLimit dumpLimit, BackupSink sink) {
+        followWriter();
         connection.run(BEGINS);
         limitBy(dumpLimit);
         try {
@@ -214,11 +252,13 @@ final class Reader implements AutoCloseable {
 
     /// See [PlatformIndexes].
     List<String> platformIndexes() {
+        followWriter();
         return PlatformIndexes.in(connection);
     }
 
     /// Writes one state of the database into a new file, without gaps.
     void vacuumInto(Path file, ReadLimit vacuumLimit) {
+        followWriter();
         connection.run("PRAGMA query_only = OFF"); // which means the new file, too
         connection.limit(SqliteConnection.Limit.ATTACHED, 1); // it needs one
         connection.limit(SqliteConnection.Limit.LENGTH, valueSizeMax); // no value passes through the heap
@@ -238,6 +278,7 @@ final class Reader implements AutoCloseable {
     /// @param enough bytes after which no more are counted: each page has to be looked at
     /// @return bytes, about
     long size(Rebuild rebuild, long enough, ReadLimit sizeLimit) {
+        followWriter();
         var pageSize = number("PRAGMA page_size");
         var pages = enough / pageSize + 1;
         limitBy(sizeLimit);
@@ -329,7 +370,7 @@ final class Reader implements AutoCloseable {
                     .pragma()
                     .filter(pragma -> pragma.name().equals("foreign_keys"))
                     .isPresent())
-                setForeignKeys(connection, foreignKeys.getAsBoolean()); // whoever asks means the writes
+                setForeignKeys(connection, settings.get().foreignKeys()); // whoever asks means the writes
             if (statement.features().contains(Feature.CHECKS_INTEGRITY)) {
                 reconnectVirtualTables();
                 damage.suspect().run(); // the check reports damage as rows, not as an error

@@ -13,8 +13,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.rqlite.api.OverloadedException;
 import org.rqlite.api.Request;
@@ -34,7 +34,7 @@ final class ReaderPool implements AutoCloseable {
 
     private final EngineConfig config;
     private final ScriptCache scripts;
-    private final BooleanSupplier foreignKeys; // the writer's setting
+    private final Supplier<ReadSettings> settings;
     private final long longNanos;
     private final MemoryGuard memory; // the watchdog's thread only
     private final LargeValues largeValues;
@@ -51,24 +51,25 @@ final class ReaderPool implements AutoCloseable {
     private long newestFirstUntilNanos = System.nanoTime();
     private boolean closed;
 
-    private ReaderPool(EngineConfig config, ScriptCache scripts, BooleanSupplier foreignKeys, MemoryGuard memory) {
+    private ReaderPool(EngineConfig config, ScriptCache scripts, Supplier<ReadSettings> settings, MemoryGuard memory) {
         this.config = config;
         this.scripts = scripts;
-        this.foreignKeys = foreignKeys;
+        this.settings = settings;
         this.memory = memory;
         largeValues = new LargeValues(config.memory());
         longNanos = config.longReadAge().toNanos();
     }
 
-    static ReaderPool start(EngineConfig config, ScriptCache scripts, BooleanSupplier foreignKeys) {
+    static ReaderPool start(EngineConfig config, ScriptCache scripts, Supplier<ReadSettings> settings) {
         var memory = new MemoryGuard(MemoryGauge::nativeBytes, () -> MemoryGauge.growthTolerated(config.memory()));
-        return start(config, scripts, foreignKeys, memory);
+        return start(config, scripts, settings, memory);
     }
 
-    static ReaderPool start(EngineConfig config, ScriptCache scripts, BooleanSupplier foreignKeys, MemoryGuard memory) {
-        var pool = new ReaderPool(config, scripts, foreignKeys, memory);
+    static ReaderPool start(
+            EngineConfig config, ScriptCache scripts, Supplier<ReadSettings> settings, MemoryGuard memory) {
+        var pool = new ReaderPool(config, scripts, settings, memory);
         for (var i = 0; i < config.readers(); i++) {
-            pool.workers.add(pool.new Worker(Reader.open(config, scripts, foreignKeys, pool.largeValues)));
+            pool.workers.add(pool.new Worker(Reader.open(config, scripts, settings, pool.largeValues)));
         }
         pool.workers.forEach(worker -> worker.thread.start());
         return pool;
@@ -103,7 +104,7 @@ final class ReaderPool implements AutoCloseable {
 
     /// Whether the connections were opened with foreign keys on.
     boolean foreignKeys() {
-        return foreignKeys.getAsBoolean();
+        return settings.get().foreignKeys();
     }
 
     /// What a reader is to do, unless the limit is reached before its end.
@@ -162,7 +163,7 @@ final class ReaderPool implements AutoCloseable {
 
     /// Opens a connection that is no part of the pool. The caller closes it.
     Reader openExtra() {
-        return Reader.openExtra(config, scripts, foreignKeys, largeValues);
+        return Reader.openExtra(config, scripts, settings, largeValues);
     }
 
     /// Runs a read without waiting for its end.

@@ -120,8 +120,7 @@ final class SchemaFacts {
         return pages;
     }
 
-    /// Whether an index or a generated column uses `LIKE`, as one of a loaded file may. A connection that has ever run
-    /// `PRAGMA case_sensitive_like` cannot read such a schema: SQLite calls it corrupt.
+    /// Whether an index or a generated column uses `LIKE`; see [LikeSetting].
     boolean indexesLike() {
         refresh();
         return indexedLike;

@@ -148,7 +148,7 @@ public final class SqliteEngine implements AutoCloseable {
 
     /// Makes [#apply] throw [ApplyStoppedException], now and in every later call, because the node stops. Any thread.
     public void stopApplying() {
-        connections.writer().stop();
+        connections.applier().stop();
     }
 
     /// Goes by the rules of a feature level from now on (S5). Apply thread only.
@@ -158,7 +158,7 @@ public final class SqliteEngine implements AutoCloseable {
         writing(() -> {
             drafts.outdate();
             level = featureLevel;
-            connections.writer().raise(level);
+            connections.applier().raise(level);
             return true;
         });
     }
@@ -334,7 +334,7 @@ public final class SqliteEngine implements AutoCloseable {
             connections.close("stopped: " + why + " took the database's place");
             var capture = connections.writer().capture();
             connections = Connections.open(config, scripts, swap.swap(), groupRequestsMax);
-            connections.writer().raise(level);
+            connections.applier().raise(level);
             connections.writer().capture().follow(capture);
             exchanging = false;
             lastCheckpointBusy = false;

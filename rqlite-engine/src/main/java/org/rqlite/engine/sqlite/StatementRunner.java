@@ -151,6 +151,7 @@ final class StatementRunner {
         try {
             var objection = writer.objection(statement);
             if (objection.isPresent()) return objection.get();
+            if (writer.like().isRedundant(statement)) return answersRows ? NO_ROWS : executed(begun);
             writer.beginStatement(statement);
             exhausted = !mode.grouped() && sequences.mayBeExhausted(statement);
             running = mode.compiled().take(sql);

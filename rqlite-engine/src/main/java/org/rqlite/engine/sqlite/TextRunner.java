@@ -37,6 +37,7 @@ final class TextRunner {
 
     /// From now on texts are of this request.
     void begin(LoggedRequest request) {
+        writer.like().beginRequest();
         statements.begin(request);
         beginStep(request);
         writer.clearTrouble();

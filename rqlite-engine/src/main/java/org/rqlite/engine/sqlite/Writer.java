@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.engine.sqlite;
 
+import java.lang.System.Logger.Level;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -18,13 +19,8 @@ final class Writer implements AutoCloseable {
     static final Failed HIGHEST_ROWID =
             new Failed(0, "rowid 9223372036854775807 is not supported: SQLite would choose later ones at random");
 
-    private static final String LIKE_SETTING = "case_sensitive_like";
-    private static final Failed INDEXES_LIKE = new Failed(
-            ResultCodes.ERROR,
-            "LIKE is not supported in an index or generated column: it depends on a setting; use GLOB or instr()");
-    private static final Failed CHANGES_LIKE = new Failed(
-            ResultCodes.ERROR,
-            "PRAGMA case_sensitive_like is not supported while an index or generated column uses LIKE: drop that first");
+    private static final System.Logger LOG = System.getLogger(Writer.class.getName());
+
     // feature levels
     private static final int WITHOUT_SAMPLES = 2;
     private static final int KEEPS_LAST_INSERT_ID = 2;
@@ -49,6 +45,7 @@ final class Writer implements AutoCloseable {
     private final SchemaFacts schema;
     private final LocalTables localTables;
     private final Capture capture;
+    private final LikeSetting like;
     private volatile ConnectionState state; // read by any thread; its last id is the one before the first request
     private long fence; // after the last request; that of `state` is the one after the last commit
     private boolean rolledBack; // a whole transaction, by SQLite or by us
@@ -57,7 +54,7 @@ final class Writer implements AutoCloseable {
     private boolean halfway; // the last statement has failed, and may have left rows
     private final IndexedTimes indexedTimes;
     private boolean statisticsChanged; // since the last call of `beginStatistics`
-    private boolean keepsLike; // has never run the pragma, see SchemaFacts#indexesLike
+    private volatile ReadSettings readSettings; // read by any thread
     private int level = 1;
     private volatile Optional<Applying> applying = Optional.empty(); // read by any thread
     private volatile boolean stopped; // set by any thread
@@ -74,6 +71,8 @@ final class Writer implements AutoCloseable {
         localTables = new LocalTables(connection, schema);
         indexedTimes = new IndexedTimes(statements, functions.timeFunctions(), schema);
         capture = new Capture(this);
+        like = new LikeSetting(this, state.caseSensitiveLike());
+        readSettings = currentReadSettings();
         connection.onProgress(StepCounter.INTERVAL, () -> stopped || steps.getAsBoolean());
         connection.onRollback(() -> {
             rolledBack = true;
@@ -110,14 +109,22 @@ final class Writer implements AutoCloseable {
         connection.run("PRAGMA temp_store = FILE");
         ClientLimits.set(connection, config);
         var writer = new Writer(connection, state, config);
-        writer.keepsLike = !state.caseSensitiveLike() && writer.schema.indexesLike();
-        writer.keepsLike |= connection.extensions().replaceLike(); // the pragma would put SQLite's own back
-        for (var pragma : state.pragmas())
-            if (!writer.keepsLike || !pragma.contains(LIKE_SETTING)) connection.run(pragma);
+        for (var pragma : state.pragmas()) if (!pragma.contains(LikeSetting.NAME)) connection.run(pragma);
         connection.run("BEGIN IMMEDIATE"); // makes -wal and -shm, which readers cannot
         connection.run("ROLLBACK");
         connection.run(LOADS_SCHEMA);
         return writer;
+    }
+
+    /// Opens a connection that goes on where this one is, and closes this one. No transaction may be open.
+    Writer reopen() {
+        var next = open(config, state().withFence(fence));
+        next.raise(level);
+        next.counters.restore(counters.lastInsertId(), counters.rowsAffected());
+        next.capture.follow(capture);
+        schema.invalidate(); // so that the drafter is replaced
+        close(); // not the last connection, so this is no checkpoint (I5)
+        return next;
     }
 
     SqliteConnection connection() {
@@ -164,6 +171,24 @@ final class Writer implements AutoCloseable {
         return level < KEEPS_LAST_INSERT_ID ? state : state.withLastInsertId(counters.lastInsertId());
     }
 
+    /// The state for the sake of its three settings; its numbers may be out of date.
+    ConnectionState settings() {
+        return state;
+    }
+
+    LikeSetting like() {
+        return like;
+    }
+
+    /// Any thread.
+    ReadSettings readSettings() {
+        return readSettings;
+    }
+
+    private ReadSettings currentReadSettings() {
+        return new ReadSettings(state.foreignKeys(), state.caseSensitiveLike() && like.isPossible());
+    }
+
     long fence() {
         return fence;
     }
@@ -174,6 +199,7 @@ final class Writer implements AutoCloseable {
 
     /// All requests so far are committed: whoever reads this fence and then the database sees them (T1).
     void publishFence() {
+        readSettings = currentReadSettings();
         state = state.withFence(fence);
     }
 
@@ -249,6 +275,13 @@ final class Writer implements AutoCloseable {
             counters.restore(state.lastInsertId(), 0);
         var first = level < RECONNECTS_VIRTUAL_TABLES;
         level = featureLevel;
+        if (like.isRuledOut()) {
+            LOG.log(
+                    Level.WARNING,
+                    "case_sensitive_like is switched off: the schema indexes LIKE, or an extension replaces it");
+            state = state.withoutCaseSensitiveLike();
+        }
+        if (like.needsNewConnection()) return; // which does the rest
         if (first) reconnectVirtualTables();
         if (level >= OWN_LIMITS) ClientLimits.allowWhatSqliteDoes(connection);
         if (level >= WITHOUT_SAMPLES && schema.hasSamples()) dropSamples();
@@ -261,13 +294,8 @@ final class Writer implements AutoCloseable {
 
     /// Why a statement must not run, although SQLite would run it.
     Optional<Failed> objection(SqlStatement statement) {
-        // SQLite itself refuses it at every level, except on a connection that has left the setting alone
-        if (statement.features().contains(Feature.INDEXES_LIKE) && keepsLike) return Optional.of(INDEXES_LIKE);
-        if (level < REFUSES_LOCAL_TABLES) return Optional.empty();
-        var setsLike = statement.pragma().filter(pragma -> pragma.name().equals(LIKE_SETTING));
-        if (setsLike.isPresent() && schema.indexesLike()) return Optional.of(CHANGES_LIKE);
-        if (setsLike.isPresent() && connection.extensions().replaceLike())
-            return Optional.of(ActiveExtensions.REPLACES_LIKE);
+        var aboutLike = like.objection(statement);
+        if (aboutLike.isPresent() || level < REFUSES_LOCAL_TABLES) return aboutLike;
         var reserved = capture.objection(statement);
         return reserved.isPresent() ? reserved : localTables.refusal(statement);
     }
@@ -284,7 +312,7 @@ final class Writer implements AutoCloseable {
     /// Makes the virtual tables forget what they keep in memory, as a restart would. Called between requests.
     void reconnectVirtualTables() {
         if (level < RECONNECTS_VIRTUAL_TABLES || !schema.virtualTables()) return;
-        if (state.caseSensitiveLike() && schema.indexesLike()) return; // it could not read the schema again
+        if (like.hidesSchema()) return;
         connection.run("PRAGMA writable_schema = RESET");
         connection.run(LOADS_SCHEMA);
     }
@@ -395,10 +423,10 @@ final class Writer implements AutoCloseable {
         state = new ConnectionState(
                 number("PRAGMA foreign_keys") == 1,
                 number("PRAGMA recursive_triggers") == 1,
-                // this setting has no query
-                !connection.extensions().replaceLike() && number("SELECT 'a' LIKE 'A'") == 0,
+                like.isOn(),
                 state.lastInsertId(),
                 state.fence());
+        readSettings = currentReadSettings(); // before a later request indexes LIKE
     }
 
     /// Writes all of the WAL into the main file and forces it.

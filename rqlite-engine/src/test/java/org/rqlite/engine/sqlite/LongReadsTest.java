@@ -61,7 +61,7 @@ class LongReadsTest {
                 DamageCheck.NONE,
                 EngineConfig.Memory.wholeHeap(),
                 Extensions.NONE);
-        pool = ReaderPool.start(config, new ScriptCache(), () -> false);
+        pool = ReaderPool.start(config, new ScriptCache(), writer::readSettings);
     }
 
     @AfterEach

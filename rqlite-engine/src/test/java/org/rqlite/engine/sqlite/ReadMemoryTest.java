@@ -64,7 +64,7 @@ class ReadMemoryTest {
                     return now;
                 },
                 () -> 64 * MB);
-        try (var pool = ReaderPool.start(TestEngine.config(folder), new ScriptCache(), () -> false, guard)) {
+        try (var pool = ReaderPool.start(TestEngine.config(folder), new ScriptCache(), writer::readSettings, guard)) {
             var before = MemoryGauge.nativeBytes();
             var sink = new RecordingSink();
 
@@ -82,7 +82,7 @@ class ReadMemoryTest {
         try (var reader = Reader.open(
                 TestEngine.config(folder),
                 new ScriptCache(),
-                () -> false,
+                writer::readSettings,
                 new LargeValues(new EngineConfig.Memory(600 * MB, false)))) {
             var sink = new RecordingSink();
 
@@ -103,7 +103,7 @@ class ReadMemoryTest {
         try (var reader = Reader.open(
                 TestEngine.config(folder),
                 new ScriptCache(),
-                () -> false,
+                writer::readSettings,
                 new LargeValues(new EngineConfig.Memory(6 * MB, false)))) {
             var sink = new RecordingSink();
 
@@ -122,7 +122,7 @@ class ReadMemoryTest {
     @Test
     void largeValuesOfAllReadsShareAQuarterOfTheHeap() {
         var values = new LargeValues(new EngineConfig.Memory(40 * MB, false));
-        try (var reader = Reader.open(TestEngine.config(folder), new ScriptCache(), () -> false, values)) {
+        try (var reader = Reader.open(TestEngine.config(folder), new ScriptCache(), writer::readSettings, values)) {
             values.hold(5 * MB, 0); // another read's
             var row = "zeroblob(2000000), zeroblob(2000000)";
 

@@ -237,7 +237,7 @@ class ReaderPoolPropertyTest {
                 DamageCheck.NONE,
                 EngineConfig.Memory.wholeHeap(),
                 Extensions.NONE);
-        return ReaderPool.start(config, new ScriptCache(), () -> false);
+        return ReaderPool.start(config, new ScriptCache(), writer::readSettings);
     }
 
     private static List<StatementResult> read(ReaderPool pool, String sql, Duration limit) {
