@@ -60,8 +60,10 @@ public record SqlStatement(
         TO_SAVEPOINT,
         /// Makes a virtual table, which may keep changes in memory until a transaction ends.
         VIRTUAL,
-        /// May compute a value that is much larger than those it is given, as `zeroblob(n)` does.
+        /// May compute much more than the values that it is given, as `zeroblob(n)` does.
         ENLARGES,
+        /// Lists several rows, of which a conflict may leave some out.
+        SKIPS_ROWS,
         /// Runs `integrity_check` or `quick_check`, as a `PRAGMA` or as a table-valued function.
         CHECKS_INTEGRITY,
         /// Declares something `DEFERRED`.

@@ -120,6 +120,7 @@ public final class StatementGate {
             case CHECKS_INTEGRITY,
                     DEFERRED,
                     ENLARGES,
+                    SKIPS_ROWS,
                     INDEXES_LIKE,
                     NAMES_LOCAL_TABLE,
                     NAMES_CAPTURE,

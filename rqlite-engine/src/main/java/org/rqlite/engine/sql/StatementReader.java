@@ -50,7 +50,10 @@ final class StatementReader {
         if (indexedTime.mathematics()) features.add(Feature.INDEXES_MATHEMATICS);
         if (indexedTime.like()) features.add(Feature.INDEXES_LIKE);
         var targets = new TargetReader(tokens);
-        if ((schema || verb.changesRows()) && targets.enlarges()) features.add(Feature.ENLARGES);
+        var definesColumns =
+                schema && (is(1, "TABLE") || is(2, "TABLE")) && tokens.stream().noneMatch(token -> token.is("SELECT"));
+        if (targets.enlarges() || (!definesColumns && targets.repeats())) features.add(Feature.ENLARGES);
+        if (verb.changesRows() && targets.skipsRows()) features.add(Feature.SKIPS_ROWS);
         var simple = verb.changesRows() && !features.contains(Feature.ENLARGES);
         var returning = verb.changesRows() && returning();
         var text = text(sql, end, verb.reads() || returning);

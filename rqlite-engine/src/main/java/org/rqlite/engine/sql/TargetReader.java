@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.engine.sql;
 
+import java.util.BitSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -14,6 +16,10 @@ final class TargetReader {
     private static final Set<String> SIZED = Set.of("zeroblob", "randomblob");
     private static final Set<String> ENLARGING =
             Set.of("concat", "concat_ws", "format", "json_pretty", "printf", "replace");
+    private static final Set<String> KEYWORDS =
+            Set.of("and", "as", "case", "else", "end", "is", "not", "null", "or", "then", "when");
+    private static final int DOUBLINGS_MAX = 3; // of calls within each other
+    private static final int USES_MAX = 8;
     private static final int SIZE_DIGITS_MAX = 2; // enough for random identifiers
 
     private final List<Token> tokens;
@@ -24,14 +30,55 @@ final class TargetReader {
 
     /// Whether an expression may yield a value that is much larger than the values that it is given.
     boolean enlarges() {
+        var doubling = new BitSet(); // by the depth of the open parentheses
+        var depth = 0;
         for (var i = 1; i < tokens.size(); i++) {
             var token = tokens.get(i);
             if (token.isSign('|')) return true;
-            if (token.kind() != Kind.OPEN || !tokens.get(i - 1).isName()) continue;
+            if (token.kind() == Kind.CLOSE && depth > 0) doubling.clear(depth--);
+            if (token.kind() != Kind.OPEN) continue;
+            depth++;
+            if (!tokens.get(i - 1).isName()) continue;
             var function = name(i - 1);
             if (ENLARGING.contains(function) || (SIZED.contains(function) && !isSmallSize(i + 1))) return true;
+            if (!function.equals("hex") && !function.endsWith("quote") && !function.startsWith("json")) continue;
+            doubling.set(depth);
+            if (doubling.cardinality() > DOUBLINGS_MAX) return true;
         }
         return false;
+    }
+
+    /// Whether a column or a parameter is used so often that the copies of its value matter.
+    boolean repeats() {
+        if (tokens.size() <= 2 * USES_MAX) return false;
+        var uses = new HashMap<String, Integer>();
+        var readsColumns = false; // not in the rows that an INSERT lists
+        for (var i = 0; i + 1 < tokens.size(); i++) {
+            var token = tokens.get(i);
+            readsColumns |= token.is("SELECT") || token.is("SET") || token.is("WHERE") || token.is("RETURNING");
+            var counts = switch (token.kind()) {
+                case PARAMETER -> token.end() - token.start() > 1;
+                case WORD, QUOTED_NAME ->
+                    readsColumns
+                            && !is(i + 1, Kind.OPEN)
+                            && !tokens.get(i + 1).isSign('.')
+                            && !KEYWORDS.contains(name(i));
+                default -> token.isSign('*') && tokens.get(i + 1).isSign(',');
+            };
+            if (counts && uses.merge(name(i), 1, Integer::sum) > USES_MAX) return true;
+        }
+        return false;
+    }
+
+    /// Whether an `INSERT` lists several rows, and may leave some of them out.
+    boolean skipsRows() {
+        var several = false;
+        var skips = false;
+        for (var i = 1; i < tokens.size(); i++) {
+            several |= tokens.get(i).isSign(',') && is(i - 1, Kind.CLOSE) && is(i + 1, Kind.OPEN);
+            skips |= is(i, "IGNORE") || is(i, "CONFLICT");
+        }
+        return several && skips;
     }
 
     private boolean isSmallSize(int at) {

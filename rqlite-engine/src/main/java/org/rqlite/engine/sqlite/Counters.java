@@ -2,6 +2,7 @@
 package org.rqlite.engine.sqlite;
 
 import java.util.OptionalLong;
+import java.util.function.Supplier;
 import org.rqlite.api.Changes;
 import org.rqlite.engine.sql.SqlStatement;
 import org.rqlite.engine.sql.Verb;
@@ -81,6 +82,16 @@ final class Counters {
         if (visible && connection.changes() != rowsAffected)
             execute(SET_REPEATEDLY, new Object[] {lastInsertId, rowsAffected});
         heard = false;
+    }
+
+    /// Does work of our own that must not show in `changes()`, which even the `EXPLAIN` of a row change sets to
+    /// 0.
+    <T> T unseen(Supplier<T> work) {
+        if (!visible) return work.get();
+        var before = connection.changes();
+        var result = work.get();
+        if (connection.changes() != before) execute(SET_REPEATEDLY, new Object[] {read(), before});
+        return result;
     }
 
     /// Hears of a row that was inserted, by whatever.

@@ -25,6 +25,8 @@ final class DraftRunner implements StatementRunner.Drafting {
     private final TextRunner texts;
     private final TransactionRunner transactions;
     private final NestedTransaction nested;
+    private final ValueLimit valueLimit = new ValueLimit();
+    private final long heapValueBytesMax;
     private List<StatementResult> results = new ArrayList<>(); // of the request that runs
     private boolean inStep; // of a transaction of several calls, whose savepoints outlast it
     private boolean spoiled; // the draft holds rows that the log will undo
@@ -39,6 +41,8 @@ final class DraftRunner implements StatementRunner.Drafting {
         texts = new TextRunner(writer, scripts, this);
         transactions = new TransactionRunner(writer, scripts, texts);
         nested = new NestedTransaction(writer);
+        heapValueBytesMax = writer.config().memory().bytes() / 4;
+        writer.functions().limitBlobs(heapValueBytesMax);
     }
 
     /// Begins the transaction.
@@ -184,6 +188,30 @@ final class DraftRunner implements StatementRunner.Drafting {
         if (statement.verb() == Verb.VACUUM && !nested.isOpen()) return Optional.of(StatementRunner.EMPTY);
         var imitates = inStep ? statement.endsTransaction() : statement.verb().controlsTransaction();
         return imitates ? nested.imitate(statement) : Optional.empty();
+    }
+
+    /// Lowers the largest size of a value to what this node can hold. The log has no such limit, so meeting it
+    /// is not the statement's result: it stops the draft.
+    @Override
+    public StatementResult limit(SqlStatement statement, Supplier<StatementResult> steps) {
+        var connection = writer.connection();
+        var bytesMax = statement.readOnly() || statement.returning() ? heapValueBytesMax : Long.MAX_VALUE;
+        if (writer.schema().enlarges() || statement.features().contains(Feature.ENLARGES)) {
+            var version = writer.schema().version();
+            long share = writer.counters().unseen(() -> valueLimit.bytesMax(connection, statement, version));
+            bytesMax = Math.min(bytesMax, share);
+        }
+        if (bytesMax >= writer.config().valueSizeMax()) return steps.get();
+        connection.limit(SqliteConnection.Limit.LENGTH, (int) bytesMax);
+        try {
+            return steps.get();
+        } catch (SqliteException e) {
+            throw e.code() == ResultCodes.TOO_BIG
+                    ? new SqliteException(ResultCodes.NO_MEMORY, ValueLimit.exceeded(bytesMax))
+                    : e;
+        } finally {
+            connection.limit(SqliteConnection.Limit.LENGTH, writer.config().valueSizeMax());
+        }
     }
 
     /// Refuses what the last `CREATE` has made, as SQLite's defensive mode would: if such a trigger fails, FTS5 can

@@ -46,8 +46,8 @@ final class DraftWatch implements Runnable {
             LongSupplier freeBytes,
             long freeBytesBefore,
             EngineConfig.Memory memory) {
-        // a node in its own process always returns the largest value; an embedded one keeps to its part of the heap
-        resultBytesMax = Math.max(memory.shared() ? 0 : 128L << 20, memory.bytes() / 4);
+        // a node in its own process may use more of a small heap; an embedded one keeps to its part of the heap
+        resultBytesMax = Math.max(memory.shared() ? 0 : Math.min(128L << 20, memory.bytes() / 3), memory.bytes() / 4);
         growthBytesMax = MemoryGauge.growthTolerated(memory);
         this.writer = writer;
         this.writerWaits = writerWaits;

@@ -35,12 +35,17 @@ final class Drafter implements AutoCloseable {
         schemaVersion = original.schema().version();
         settings = original.state().settings();
         writer = Writer.open(config, settings);
-        writer.run("BEGIN IMMEDIATE");
-        writer.raise(original.level());
-        writer.run("ROLLBACK");
-        writer.capture().follow(original.capture());
-        runner = new DraftRunner(writer, scripts);
-        pageBytes = writer.number("PRAGMA page_size");
+        try {
+            writer.run("BEGIN IMMEDIATE");
+            writer.raise(original.level());
+            writer.run("ROLLBACK");
+            writer.capture().follow(original.capture());
+            runner = new DraftRunner(writer, scripts);
+            pageBytes = writer.number("PRAGMA page_size");
+        } catch (RuntimeException | Error e) {
+            writer.close();
+            throw e;
+        }
     }
 
     /// Whether it still behaves as the original does.
@@ -149,44 +154,34 @@ final class Drafter implements AutoCloseable {
     }
 
     private Optional<Draft> run(DraftRequest request, DraftWatch watch, BiConsumer<LoggedRequest, DraftWatch> work) {
-        limit(request.roomBytes());
-        writer.capture().beginDrafted(request.roomBytes() / NOTE_COPIES);
-        watch.beginRequest(request);
         try {
+            limit(request.roomBytes());
+            writer.capture().beginDrafted(request.roomBytes() / NOTE_COPIES);
+            watch.beginRequest(request);
             work.accept(request.request(), watch);
         } catch (ApplyStoppedException _) {
             // the watch knows why
         } catch (SqliteException e) {
-            // a statement of our own can meet what a client has done, such as a damaged virtual table
-            if (!stopsForLack(e, watch) && !stopsForDamage(e, watch)) {
-                ResultCodes.haltIfBroken(e);
-                watch.stop(new Draft.Stopped("stopped: " + e.getMessage()));
-            }
-        } catch (BrokenDatabaseException e) {
-            if (!(e.getCause() instanceof SqliteException cause)) throw e;
-            if (!stopsForLack(cause, watch) && !stopsForDamage(cause, watch)) throw e;
+            watch.stop(failure(e, watch));
+        } catch (RuntimeException | Error e) {
+            watch.stop(e.getCause() instanceof SqliteException cause ? failure(cause, watch) : Drafts.failure(e));
         }
         return watch.endRequest();
     }
 
-    /// Nothing depends on a draft, so the leader has time to tell the others and to hand over.
-    private boolean stopsForDamage(SqliteException error, DraftWatch watch) {
-        if (!ResultCodes.suggestsDamage(error)) return false;
-        writer.damage().suspect().run();
-        watch.stop(new Draft.Stopped("stopped: " + error.getMessage()));
-        return true;
-    }
-
-    private static boolean stopsForLack(SqliteException error, DraftWatch watch) {
+    /// Nothing depends on a draft, so no error ends the node (S20). If its files are damaged, the check finds
+    /// that, and the leader has time to tell the others and to hand over.
+    private Draft failure(SqliteException error, DraftWatch watch) {
         var code = error.primaryCode();
-        if (code == ResultCodes.NO_MEMORY) {
-            watch.stop(new Draft.OutOfMemory(MemoryGauge.exceeded()));
-            return true;
-        }
-        var full = ResultCodes.lacksRoom(error)
-                || (code == ResultCodes.IO_ERROR && watch.peakBytes() > QUOTA_SUSPECT_BYTES);
-        if (full) watch.stop(new Draft.OutOfRoom());
-        return full;
+        if (code == ResultCodes.NO_MEMORY) return new Draft.OutOfMemory("stopped: " + error.getMessage());
+        if (ResultCodes.lacksRoom(error) || (code == ResultCodes.IO_ERROR && watch.peakBytes() > QUOTA_SUSPECT_BYTES))
+            return new Draft.OutOfRoom();
+        writer.damage().notice(error);
+        // a statement of our own can meet what a client has done, such as a damaged virtual table
+        var expected = ResultCodes.isDeterministic(error.code())
+                || ResultCodes.suggestsDamage(error)
+                || code == ResultCodes.INTERRUPT;
+        return expected ? new Draft.Stopped("stopped: " + error.getMessage()) : Drafts.failure(error);
     }
 
     // A new page takes its room twice: in the WAL, and in the main file at the next checkpoint.

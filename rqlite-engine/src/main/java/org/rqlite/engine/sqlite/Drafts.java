@@ -2,12 +2,14 @@
 package org.rqlite.engine.sqlite;
 
 import java.io.IOException;
+import java.lang.System.Logger.Level;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
@@ -15,7 +17,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.rqlite.api.Halt;
+import org.rqlite.api.DatabaseException;
 import org.rqlite.api.Statement;
 import org.rqlite.engine.sql.ScriptCache;
 
@@ -23,6 +25,8 @@ import org.rqlite.engine.sql.ScriptCache;
 ///
 /// A draft holds SQLite's write lock, so it takes turns with the writer. The writer goes first: it interrupts a draft.
 public final class Drafts {
+    private static final System.Logger LOG = System.getLogger(Drafts.class.getName());
+
     private final EngineConfig config;
     private final ScriptCache scripts;
     private final Supplier<Writer> original;
@@ -71,8 +75,15 @@ public final class Drafts {
     ///
     /// @param requests at least one
     /// @return which of them may enter the log, or why the first must not
-    /// @throws BrokenDatabaseException if this node's database or disk is damaged
     public Draft run(List<DraftRequest> requests) {
+        try {
+            return draft(requests);
+        } catch (DraftFailedException e) {
+            return e.outcome();
+        }
+    }
+
+    private Draft draft(List<DraftRequest> requests) {
         return inTurn(new Draft.Stopped("stopped: the node is stopping"), _ -> {
             open.end();
             var walBytes = walBytes();
@@ -95,7 +106,7 @@ public final class Drafts {
     /// Does some work while the writer does not. Blocks the caller, which must be a platform thread (A13).
     ///
     /// @param ifClosed returned in its place if the node is stopping
-    /// @throws BrokenDatabaseException if this node's database or disk is damaged
+    /// @throws DraftFailedException if the work has thrown anything but a [DatabaseException]
     public <T> T inTurn(T ifClosed, Work<T> work) {
         turn.lock();
         try {
@@ -108,12 +119,21 @@ public final class Drafts {
     private <T> T checked(Work<T> work) {
         try {
             return work.run(open);
-        } catch (SqliteException e) {
-            ResultCodes.haltIfBroken(e);
-            throw new IllegalStateException("a draft failed, code=" + e.code() + " error=" + e.getMessage(), e);
-        } catch (IOException e) {
-            throw new BrokenDatabaseException(Halt.Reason.DISK, "a draft failed, error=" + e.getMessage());
+        } catch (DatabaseException e) {
+            throw e;
+        } catch (IOException | RuntimeException | Error e) {
+            open.forget();
+            closeDrafter();
+            if (Objects.requireNonNullElse(e.getCause(), e) instanceof SqliteException error)
+                config.damage().notice(error);
+            throw new DraftFailedException(failure(e));
         }
+    }
+
+    /// Logs an unexpected failure of a draft, which ends its request and not the node (S20).
+    static Draft.Stopped failure(Throwable cause) {
+        LOG.log(Level.ERROR, "a draft has failed, and its request was refused", cause);
+        return new Draft.Stopped("stopped: the leader could not run the request, see its log: " + cause.getMessage());
     }
 
     /// The fence after all that is applied and committed. Any thread.
@@ -212,6 +232,8 @@ public final class Drafts {
                 draft.end();
                 return true;
             });
+        } catch (DraftFailedException _) {
+            // closing the drafter has rolled it back
         } catch (RuntimeException e) {
             turn.unlock();
             throw e;

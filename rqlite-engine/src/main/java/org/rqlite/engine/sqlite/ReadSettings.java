@@ -2,4 +2,7 @@
 package org.rqlite.engine.sqlite;
 
 /// What the readers take over from the writer, so that a read gives the same on either.
-record ReadSettings(boolean foreignKeys, boolean caseSensitiveLike) {}
+///
+/// @param schemaVersion see [SchemaFacts#version]
+/// @param schemaEnlarges see [SchemaFacts#enlarges]
+record ReadSettings(boolean foreignKeys, boolean caseSensitiveLike, long schemaVersion, boolean schemaEnlarges) {}

@@ -32,9 +32,7 @@ final class Reader implements AutoCloseable {
     private static final String BEGINS_READING = "SELECT 1 FROM sqlite_schema LIMIT 1";
     private static final String BEGINS = "SAVEPOINT rqlite_read"; // a transaction, unless one is open already
     private static final String SMALL_CACHE = "PRAGMA cache_size = -2048";
-    private static final String FEWER = "; select fewer or smaller values";
-    private static final int TOO_BIG = 18; // SQLITE_TOOBIG
-    private static final Set<String> MAKE_BLOBS = Set.of("zeroblob", "randomblob");
+
     private static final int INTERVAL = 1000; // steps between two looks at the clock
     private static final String PAGES_IN_USE =
             "SELECT page_count - freelist_count FROM pragma_page_count, pragma_freelist_count";
@@ -48,6 +46,7 @@ final class Reader implements AutoCloseable {
     private final ScriptCache scripts;
     private final LargeValues largeValues;
     private final int valueSizeMax;
+    private final ValueLimit valueLimit = new ValueLimit();
     private final DamageCheck damage;
     private final Supplier<ReadSettings> settings;
     private SqliteConnection connection; // replaced only while no limit is set
@@ -57,6 +56,7 @@ final class Reader implements AutoCloseable {
     private boolean holdsState; // from beginReading to unpin
     private @Nullable RequestFunctions functions; // of a pin, whose reads must be repeatable
     private ReadLimit limit = ReadLimit.NONE; // of the request that runs; written under this object's monitor
+    private long valueBytesMax; // of the statement that runs, or ran last
     private boolean qualified; // of the request that runs
     private @Nullable Exact exact; // likewise
 
@@ -150,7 +150,11 @@ final class Reader implements AutoCloseable {
     }
 
     private void limitValuesToHeap() {
-        connection.limit(SqliteConnection.Limit.LENGTH, (int) Math.min(valueSizeMax, largeValues.valueBytesMax()));
+        connection.limit(SqliteConnection.Limit.LENGTH, usualValueBytesMax());
+    }
+
+    private int usualValueBytesMax() {
+        return (int) Math.min(valueSizeMax, largeValues.valueBytesMax());
     }
 
     private synchronized void limitBy(ReadLimit next) {
@@ -194,6 +198,7 @@ final class Reader implements AutoCloseable {
     void pin() {
         beginReading();
         if (functions == null) functions = RequestFunctions.install(connection);
+        functions.limitBlobs(largeValues.valueBytesMax());
     }
 
     /// The same with SQLite's own functions of time and chance.
@@ -311,6 +316,7 @@ final class Reader implements AutoCloseable {
 
     /// @return whether it has succeeded
     private boolean read(Statement text, ResultSink results) {
+        valueBytesMax = Long.MAX_VALUE;
         try {
             if (exact != null && exact.describes()) describe(text, results);
             else run(text, results);
@@ -321,9 +327,12 @@ final class Reader implements AutoCloseable {
             switch (e.primaryCode()) {
                 case ResultCodes.READ_ONLY -> results.failed(e.code(), TextRunner.WRITE_IN_QUERY);
                 case ResultCodes.INTERRUPT -> results.failed(e.code(), limit.reason());
-                case TOO_BIG ->
+                case ResultCodes.TOO_BIG ->
                     results.failed(
-                            e.code(), message.endsWith(FEWER) ? message : message + largeValues.advice(valueSizeMax));
+                            e.code(),
+                            valueBytesMax < usualValueBytesMax()
+                                    ? ValueLimit.exceeded(valueBytesMax)
+                                    : message + largeValues.advice(valueSizeMax));
                 default -> results.failed(e.code(), message);
             }
             return false;
@@ -345,7 +354,7 @@ final class Reader implements AutoCloseable {
         }
     }
 
-    // all statements of the text are compiled, the last one runs
+    // all statements of the text are compiled; in rqlite's form only the last one runs
     private void run(Statement text, ResultSink results) {
         var fault = Arguments.fault(text.parameters());
         if (fault.isPresent()) throw new SqliteException(0, fault.get());
@@ -375,8 +384,8 @@ final class Reader implements AutoCloseable {
                 reconnectVirtualTables();
                 damage.suspect().run(); // the check reports damage as rows, not as an error
             }
-            if (i == last && script.callsAnyOf(MAKE_BLOBS)) stepWithinMemory(statement, values, results);
-            else if (i == last) step(statement, values, results);
+            if (i == last) stepWithinMemory(statement, () -> step(statement, values, results));
+            else if (exact != null) stepWithinMemory(statement, () -> skip(statement, values));
             else statements.give(statement.text(), compile(statement.text()));
         }
         if (script.isBlank() || last == script.statements().size()) noRows(results);
@@ -406,29 +415,33 @@ final class Reader implements AutoCloseable {
         }
     }
 
-    /// SQLite cannot be interrupted while it computes one row. So the columns of a statement that makes values of any
-    /// size share the memory limit, half of which is left for copies.
-    private void stepWithinMemory(SqlStatement statement, @Nullable Object[] values, ResultSink results) {
-        var compiled = compile(statement.text());
-        var columns = Math.max(1, compiled.columnCount());
-        statements.give(statement.text(), compiled);
-        var share = MemoryGauge.growthMax() / 2 / columns;
-        if (share >= Math.min(valueSizeMax, largeValues.valueBytesMax())) {
-            step(statement, values, results);
-            return;
-        }
-        connection.limit(SqliteConnection.Limit.LENGTH, (int) share);
+    private void stepWithinMemory(SqlStatement statement, Runnable step) {
+        var known = settings.get();
+        var enlarges = known.schemaEnlarges() || statement.features().contains(Feature.ENLARGES);
+        valueBytesMax = enlarges ? valueLimit.bytesMax(connection, statement, known.schemaVersion()) : Long.MAX_VALUE;
+        var lowered = valueBytesMax < usualValueBytesMax();
+        if (lowered) connection.limit(SqliteConnection.Limit.LENGTH, (int) valueBytesMax);
         try {
-            step(statement, values, results);
-        } catch (SqliteException e) {
-            if (e.primaryCode() != TOO_BIG) throw e;
-            throw new SqliteException(
-                    e.code(),
-                    e.getMessage() + ": each of " + columns + " columns may take " + share + " bytes of memory"
-                            + FEWER);
+            step.run();
         } finally {
-            limitValuesToHeap();
+            if (lowered) limitValuesToHeap();
         }
+    }
+
+    /// Runs a statement whose rows nobody gets, as far as the writer would (S18).
+    private void skip(SqlStatement statement, @Nullable Object[] values) {
+        limit.check();
+        var running = compile(statement.text());
+        try {
+            var left = rowsMax();
+            for (var row = running.execute(values); row; ) row = --left > 0 && running.step();
+        } finally {
+            statements.give(statement.text(), running);
+        }
+    }
+
+    private long rowsMax() {
+        return exact == null || exact.rowsMax() == 0 ? Long.MAX_VALUE : exact.rowsMax();
     }
 
     private void step(SqlStatement statement, @Nullable Object[] values, ResultSink results) {
@@ -441,7 +454,7 @@ final class Reader implements AutoCloseable {
             var columns = columns(running);
             results.columns(columns);
             try (var cursor = new CursorRow(running, columns.size(), limit, largeValues)) {
-                var left = exact == null || exact.rowsMax() == 0 ? Long.MAX_VALUE : exact.rowsMax();
+                var left = rowsMax();
                 while (row) {
                     limit.check();
                     results.row(cursor);

@@ -27,6 +27,7 @@ final class RequestFunctions implements AutoCloseable {
     private final TimeFunctions timeFunctions;
     private long timeMillis;
     private long seed;
+    private long blobBytesMax = Long.MAX_VALUE;
     private @Nullable SplittableRandom random; // made at the first use within a request
 
     private RequestFunctions(TimeFunctions timeFunctions) {
@@ -51,6 +52,11 @@ final class RequestFunctions implements AutoCloseable {
                 writer.replace(taken, call -> call.answer(functions.uuid(version)));
         }
         return functions;
+    }
+
+    /// Keeps `randomblob()`, which works on the Java heap, from exhausting it. Not for the log.
+    void limitBlobs(long bytesMax) {
+        blobBytesMax = bytesMax;
     }
 
     /// Starts a request.
@@ -78,6 +84,7 @@ final class RequestFunctions implements AutoCloseable {
     private void randomBlob(SqlFunction.Call call) {
         var size = call.argument(0) instanceof Long wanted ? wanted : Numbers.wholePart(call.argument(0));
         if (size > RANDOM_BLOB_SIZE_MAX) throw new SqliteException(18, "string or blob too big");
+        if (size > blobBytesMax) throw new SqliteException(ResultCodes.NO_MEMORY, ValueLimit.exceeded(blobBytesMax));
         var bytes = new byte[(int) Math.max(1, size)];
         random().nextBytes(bytes);
         call.answer(bytes);

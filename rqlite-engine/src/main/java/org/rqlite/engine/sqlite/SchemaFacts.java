@@ -32,6 +32,7 @@ final class SchemaFacts {
     private boolean deferredConstraints;
     private final List<VirtualTable> virtualTables = new ArrayList<>();
     private final Set<String> localNames = new HashSet<>(); // never shrinks: a rollback brings a view back unnoticed
+
     private Optional<Pattern> shadowNames = Optional.empty();
     private boolean shadowTriggers;
     private boolean triggers;
@@ -39,6 +40,7 @@ final class SchemaFacts {
     private boolean statistics;
     private boolean samples;
     private boolean sequences;
+    private boolean enlarging;
     private boolean pages;
     private boolean indexedLike;
     private Set<String> indexedTimeFunctions = Set.of();
@@ -138,6 +140,12 @@ final class SchemaFacts {
         return sequences;
     }
 
+    /// Whether a view, a trigger or a column may compute much more than the text of a statement shows.
+    boolean enlarges() {
+        refresh();
+        return enlarging;
+    }
+
     /// Whether the planner has statistics.
     boolean hasStatistics() {
         refresh();
@@ -165,6 +173,7 @@ final class SchemaFacts {
         if (!stale) return;
         deferredConstraints = false;
         virtualTables.clear();
+        enlarging = false;
         triggers = false;
         counters = false;
         statistics = false;
@@ -256,6 +265,7 @@ final class SchemaFacts {
                 virtualTables.add(new VirtualTable(schema, table, text));
             if (statement.features().contains(SqlStatement.Feature.NAMES_LOCAL_TABLE))
                 localNames.addAll(LocalNames.in(text));
+            enlarging |= statement.features().contains(SqlStatement.Feature.ENLARGES);
             indexedLike |= statement.features().contains(SqlStatement.Feature.INDEXES_LIKE);
             counters |= statement.calls().stream().anyMatch(COUNTER_FUNCTIONS::contains);
             indexed.addAll(statement.indexedTimeFunctions());

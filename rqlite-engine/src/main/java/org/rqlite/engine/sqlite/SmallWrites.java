@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.rqlite.engine.sql.SchemaText;
 import org.rqlite.engine.sql.SqlScript;
 import org.rqlite.engine.sql.SqlStatement;
 import org.rqlite.engine.sql.SqlStatement.Feature;
@@ -33,6 +34,8 @@ final class SmallWrites {
 
     private final Set<String> simple = new HashSet<>(); // tables in which a row costs no more than its values
     private final Set<String> cascading = new HashSet<>(); // tables whose changes reach other tables
+    // Tables with AUTOINCREMENT. A skipped row can use up their numbers unseen, which looks like a full disk (S19).
+    private final Set<String> counted = new HashSet<>();
     private final Map<String, Map<String, Set<String>>> keys = new HashMap<>(); // columns by table and index
 
     private SmallWrites() {}
@@ -46,6 +49,9 @@ final class SmallWrites {
             if (row.get(1).equals("table")) read.simple.add(row.getFirst());
             if (row.get(1).equals("trigger") || isComplex(row.get(2))) complex.add(row.getFirst());
             if (row.get(2).contains("replace")) replacing.add(row.getFirst()); // as in ON CONFLICT REPLACE
+            if (!row.get(2).contains("autoincrement")) return;
+            read.counted.add(row.getFirst());
+            if (SchemaText.namesAfter("CONFLICT", row.get(2)).contains("ignore")) complex.add(row.getFirst());
         });
         forEach(connection, PARENTS, row -> read.cascading.add(row.getFirst()));
         replacing.retainAll(read.cascading);
@@ -83,6 +89,8 @@ final class SmallWrites {
         for (var statement : script.statements()) {
             if (statement.verb().controlsTransaction()) continue;
             if (statement.target().isEmpty() || !covers(statement.target().get())) return false;
+            if (statement.features().contains(Feature.SKIPS_ROWS)
+                    && counted.contains(statement.target().get().table())) return false;
         }
         return true;
     }

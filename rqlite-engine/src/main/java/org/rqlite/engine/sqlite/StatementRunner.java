@@ -4,6 +4,7 @@ package org.rqlite.engine.sqlite;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.rqlite.api.Exact;
 import org.rqlite.api.StatementResult;
@@ -46,6 +47,11 @@ final class StatementRunner {
         /// @return its result if the draft has imitated it; empty if it is to run
         default Optional<StatementResult> imitate(SqlStatement statement) {
             return Optional.empty();
+        }
+
+        /// Wraps the steps of each statement.
+        default StatementResult limit(SqlStatement statement, Supplier<StatementResult> steps) {
+            return steps.get();
         }
     }
 
@@ -153,15 +159,17 @@ final class StatementRunner {
             if (objection.isPresent()) return objection.get();
             if (writer.like().isRedundant(statement)) return answersRows ? NO_ROWS : executed(begun);
             writer.beginStatement(statement);
-            exhausted = !mode.grouped() && sequences.mayBeExhausted(statement);
+            exhausted = !mode.grouped() && writer.counters().unseen(() -> sequences.mayBeExhausted(statement));
             running = mode.compiled().take(sql);
         } catch (SqliteException e) {
             return failed(e);
         }
         try {
-            writer.steps().counting(true);
-            var row = running.execute(values);
-            var result = answersRows ? rows(statement, running, row, begun) : counters(statement, running, row);
+            var result = drafting.limit(statement, () -> {
+                writer.steps().counting(true);
+                var row = running.execute(values);
+                return answersRows ? rows(statement, running, row, begun) : counters(statement, running, row);
+            });
             writer.steps().counting(false);
             if (statement.verb().changesRows()) writer.checkRows();
             count(statement, true);

@@ -127,6 +127,11 @@ public final class TransactionDraft {
         drafts.shrinkWal(walBytesBefore);
     }
 
+    /// Its drafter is being closed.
+    void forget() {
+        drafter = null;
+    }
+
     private Drafter open() {
         var used = drafter;
         if (used == null) throw new IllegalStateException("no draft is open");

@@ -186,7 +186,11 @@ final class Writer implements AutoCloseable {
     }
 
     private ReadSettings currentReadSettings() {
-        return new ReadSettings(state.foreignKeys(), state.caseSensitiveLike() && like.isPossible());
+        return new ReadSettings(
+                state.foreignKeys(),
+                state.caseSensitiveLike() && like.isPossible(),
+                schema.version(),
+                schema.enlarges());
     }
 
     long fence() {

@@ -72,6 +72,6 @@ final class WrittenRows {
     private byte[] bytes(SqliteStatement statement, int column) {
         var bytes = statement.columnBytes(column);
         size += bytes.length;
-        return bytes;
+        return size > SIZE_MAX ? new byte[0] : bytes; // no further copy of what finds no room
     }
 }

@@ -40,6 +40,15 @@ class DraftedCommitTest {
         assertThat(committed(transaction)).hasSize(inserted);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3})
+    void aTextGivesTheSameOnAPinAsInTheDraft(int rowsMax) {
+        var text = "SELECT random(), json(j) FROM s; SELECT random()";
+
+        assertThat(TestTransaction.pinned(db, text, rowsMax))
+                .isEqualTo(TestEngine.timeless(new TestTransaction(db).run(text, rowsMax)));
+    }
+
     @Test
     void aRedoDoesNotFindTheSavepointOfAnotherCommit() {
         var first = new TestTransaction(db);

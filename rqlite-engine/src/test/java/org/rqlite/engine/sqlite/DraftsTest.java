@@ -2,6 +2,7 @@
 package org.rqlite.engine.sqlite;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -178,6 +179,30 @@ class DraftsTest {
 
         assertThat(draft(budgeted(before, "ROLLBACK", endsOnlyWithRow))).isInstanceOf(Draft.OutOfBudget.class);
         assertThat(ended(draft(budgeted(before), budgeted(endsOnlyWithRow)))).isEqualTo(1);
+    }
+
+    @Test
+    void s20AnExceptionFailsOnlyItsOwnRequest() {
+        var faulty = limited(write("DELETE FROM t"), NEVER, () -> {
+            throw new IllegalStateException("a defect");
+        });
+
+        assertThat(ended(draft(budgeted("DELETE FROM t"), faulty))).isEqualTo(1);
+        assertThat(draft(faulty)).isInstanceOf(Draft.Stopped.class);
+        assertThat(db.execute("INSERT INTO t VALUES(2)")).containsExactly(TestEngine.executed(2, 1));
+    }
+
+    @Test
+    void s20AnExceptionDiscardsTheDraftOfATransaction() {
+        new TestTransaction(db).run("DELETE FROM t");
+
+        assertThatThrownBy(() -> db.engine.drafts().inTurn(false, _ -> {
+                    throw new StackOverflowError();
+                }))
+                .isInstanceOf(DraftFailedException.class);
+
+        assertThat(db.engine.drafts().isOpen()).isFalse();
+        assertThat(new TestTransaction(db).rows("SELECT x FROM t")).containsExactly("kept");
     }
 
     @Test

@@ -4,21 +4,15 @@ package org.rqlite.engine.sqlite;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.rqlite.api.Exact;
-import org.rqlite.api.Request;
-import org.rqlite.api.Statement;
 import org.rqlite.api.StatementResult.Failed;
 import org.rqlite.api.StatementResult.Selected;
 import org.rqlite.engine.log.ConnectionState;
-import org.rqlite.engine.log.LoggedRequest;
 
 /// After `PRAGMA case_sensitive_like`, SQLite calls a schema corrupt that has `LIKE` in an index or a generated column.
 class IndexedLikeTest {
@@ -100,20 +94,9 @@ class IndexedLikeTest {
     }
 
     private static List<String> answers(TestEngine engine) {
-        var sink = new RecordingSink();
-        var read = new LoggedRequest(
-                Request.Kind.QUERY,
-                List.of(Statement.of(MATCHES)),
-                false,
-                0,
-                0,
-                1,
-                Optional.empty(),
-                Optional.of(new Exact(0, 0, false)),
-                Optional.empty());
-        engine.engine.pinned(sink, Duration.ZERO, new Cancellation(), pin -> !pin.read(read, sink));
+
         return Stream.of(
-                        sink.results.getFirst(),
+                        TestTransaction.pinned(engine, MATCHES, 0),
                         engine.query(MATCHES).getFirst(),
                         engine.request(MATCHES).getFirst(),
                         new TestTransaction(engine).run(MATCHES))

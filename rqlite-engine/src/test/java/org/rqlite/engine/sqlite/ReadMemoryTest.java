@@ -90,10 +90,7 @@ class ReadMemoryTest {
             reader.read(request("SELECT length(zeroblob(30000000))"), ReadLimit.NONE, sink);
 
             assertThat(sink.results.getFirst())
-                    .isEqualTo(failed(
-                            18,
-                            "string or blob too big: each of 40 columns may take " + MemoryGauge.growthMax() / 80
-                                    + " bytes of memory; select fewer or smaller values"));
+                    .isEqualTo(failed(18, ValueLimit.exceeded(MemoryGauge.growthMax() / 2 / 39)));
             assertThat(sink.results.getLast()).isInstanceOf(Selected.class);
         }
     }

@@ -49,7 +49,9 @@ class SmallWritesTest {
     @ValueSource(
             strings = {
                 "INSERT INTO plain(name) VALUES(?)",
-                "insert or ignore into \"PLAIN\" values(1, 'a||b', datetime('now'), randomblob(16)), (2, '', 0, 0)",
+                "insert or ignore into \"PLAIN\" values(1, 'a||b', datetime('now'), randomblob(16))",
+                "INSERT INTO plain(a) VALUES(1), (2)",
+                "INSERT OR IGNORE INTO parent VALUES(1), (2)",
                 "INSERT INTO plain DEFAULT VALUES RETURNING id",
                 "REPLACE INTO plain(id) VALUES(:id)",
                 "INSERT INTO plain(id, a) VALUES(?1, ?2) ON CONFLICT(id) DO UPDATE SET a = ?2",
@@ -76,6 +78,9 @@ class SmallWritesTest {
                 "INSERT INTO plain(a) VALUES(\"randomblob\"(?))",
                 "INSERT INTO plain(a) VALUES(printf('%.*c', 99999999, 'x'))",
                 "INSERT INTO plain(a) VALUES(?1), (?1), (?1)",
+                "INSERT INTO plain(a) VALUES(hex(hex(quote(hex(1)))))",
+                "UPDATE plain SET a = max(b, b, b, b, b, b, b, b, b) WHERE id = 1",
+                "INSERT OR IGNORE INTO plain(id) VALUES(?), (NULL)",
                 "INSERT INTO temp.plain(a) VALUES(1)",
                 "INSERT INTO triggered VALUES(1)",
                 "INSERT INTO padded VALUES(1)",

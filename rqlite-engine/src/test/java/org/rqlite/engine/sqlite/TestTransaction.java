@@ -47,16 +47,7 @@ final class TestTransaction {
 
     StatementResult run(String sql, long rowsMax) {
         var seed = texts.size();
-        var request = new LoggedRequest(
-                Request.Kind.REQUEST,
-                List.of(Statement.of(sql)),
-                false,
-                TestEngine.TIME,
-                seed,
-                BUDGET,
-                Optional.empty(),
-                Optional.of(new Exact(lastInsertId, rowsMax, false)),
-                Optional.empty());
+        var request = step(sql, seed, new Exact(lastInsertId, rowsMax, false));
         var ran =
                 (TransactionDraft.Outcome.Ran) db.engine.drafts().inTurn(null, draft -> draft.run(unlimited(request)));
         if (!SqlScript.split(sql).readOnly()) {
@@ -66,6 +57,31 @@ final class TestTransaction {
         }
         lastInsertId = ran.rowid().orElse(lastInsertId);
         return ran.result();
+    }
+
+    /// Runs the first text of a transaction on a pin.
+    static StatementResult pinned(TestEngine db, String sql, long rowsMax) {
+        var sink = new RecordingSink();
+        db.engine.pinned(
+                sink,
+                Duration.ZERO,
+                new Cancellation(),
+                pin -> pin.read(step(sql, 0, new Exact(0, rowsMax, false)), sink));
+        db.engine.pins().release(sink);
+        return sink.results.getFirst();
+    }
+
+    private static LoggedRequest step(String sql, long seed, Exact exact) {
+        return new LoggedRequest(
+                Request.Kind.REQUEST,
+                List.of(Statement.of(sql)),
+                false,
+                TestEngine.TIME,
+                seed,
+                BUDGET,
+                Optional.empty(),
+                Optional.of(exact),
+                Optional.empty());
     }
 
     List<String> rows(String sql) {

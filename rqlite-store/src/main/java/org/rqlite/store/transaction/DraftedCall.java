@@ -128,6 +128,11 @@ final class DraftedCall implements AutoCloseable {
         return new Digest(step.check().rowid(), null).of(ran.result()).leaving(ran.rowid());
     }
 
+    /// Its draft has failed, which ends the transaction.
+    void fail(Draft.Stopped why) {
+        fatal = new Failed(INTERRUPT, why.message());
+    }
+
     private Progress stopped() {
         return fatal == null ? Progress.POSTPONED : Progress.DONE;
     }

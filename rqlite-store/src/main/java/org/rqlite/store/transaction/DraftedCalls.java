@@ -15,6 +15,8 @@ import org.rqlite.api.StatementResult.Failed;
 import org.rqlite.api.TransactionFailedException;
 import org.rqlite.engine.sqlite.BrokenDatabaseException;
 import org.rqlite.engine.sqlite.Cancellation;
+import org.rqlite.engine.sqlite.Draft;
+import org.rqlite.engine.sqlite.DraftFailedException;
 import org.rqlite.engine.sqlite.Drafts;
 import org.rqlite.store.transaction.DraftedCall.Progress;
 
@@ -59,7 +61,7 @@ final class DraftedCalls implements AutoCloseable {
 
     private void finish(DraftedCall call, Transaction transaction, Reservations.Patience patience) {
         for (var attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
-            switch (onThread(call::attempt, patience.cancellation())) {
+            switch (onThread(call, patience.cancellation())) {
                 case DONE -> {
                     return;
                 }
@@ -92,10 +94,10 @@ final class DraftedCalls implements AutoCloseable {
     }
 
     /// An interrupt stops the work. Its end is still waited for, since it uses the transaction.
-    private Progress onThread(Drafts.Work<Progress> work, Cancellation cancellation) {
+    private Progress onThread(DraftedCall call, Cancellation cancellation) {
         var interrupted = false;
         try {
-            var done = thread.submit(() -> inTurn(work));
+            var done = thread.submit(() -> inTurn(call::attempt, call::fail));
             while (true) {
                 try {
                     return done.get();
@@ -115,12 +117,15 @@ final class DraftedCalls implements AutoCloseable {
     }
 
     // the thread's top frame
-    private Progress inTurn(Drafts.Work<Progress> work) {
+    private Progress inTurn(Drafts.Work<Progress> work, Consumer<Draft.Stopped> failed) {
         try {
             return parts.drafts().inTurn(Progress.CLOSED, work);
         } catch (DatabaseException e) {
             throw e;
-        } catch (RuntimeException | Error e) {
+        } catch (DraftFailedException e) {
+            failed.accept(e.outcome());
+            return Progress.DONE;
+        } catch (RuntimeException | Error e) { // the drafter could not be closed, and may still hold the write lock
             var reason = e instanceof BrokenDatabaseException broken ? broken.reason() : Halt.Reason.DEFECT;
             halt.halt(reason, "cannot draft a transaction: " + e.getMessage(), e);
             throw e;
@@ -130,10 +135,12 @@ final class DraftedCalls implements AutoCloseable {
     /// Gives back the memory and the disk space of a transaction that will not commit. Does not block.
     void discard(Transaction transaction) {
         try {
-            thread.execute(() -> inTurn(draft -> {
-                if (draft.isAt(transaction.nextFence)) draft.end();
-                return Progress.DONE;
-            }));
+            thread.execute(() -> inTurn(
+                    draft -> {
+                        if (draft.isAt(transaction.nextFence)) draft.end();
+                        return Progress.DONE;
+                    },
+                    _ -> {}));
         } catch (RejectedExecutionException _) {
             // the engine is being closed, and its draft with it
         }

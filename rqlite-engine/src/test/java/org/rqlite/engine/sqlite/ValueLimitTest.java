@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.rqlite.engine.sqlite;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.rqlite.api.Request;
+import org.rqlite.api.StatementResult.Failed;
+
+/// One row of many large values is refused before it has taken their memory (S20).
+class ValueLimitTest {
+    private static final int COLUMNS = 400;
+    private static final long BYTES = MemoryGauge.growthMax() / COLUMNS;
+
+    private TestEngine db;
+
+    @BeforeEach
+    void open(@TempDir Path folder) {
+        db = TestEngine.open(folder);
+        db.execute("CREATE TABLE t(a)", "CREATE TABLE large AS SELECT zeroblob(" + BYTES + ") b");
+    }
+
+    @AfterEach
+    void close() {
+        db.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"b", "hex(b)", "b || 1", "printf('%.*c', SIZE, 'x')", "randomblob(SIZE)", "(SELECT b FROM large)"
+            })
+    void s20InADraftAndInAReadAlsoBehindAViewOrTrigger(String value) {
+        var row = "SELECT " + (value.replace("SIZE", "" + BYTES) + ", ").repeat(COLUMNS) + "1 FROM large";
+        refused(row, "CREATE TABLE u AS " + row);
+
+        db.execute("CREATE VIEW v AS " + row, "CREATE TRIGGER g AFTER INSERT ON t BEGIN " + row + "; END");
+        refused("SELECT * FROM v", "INSERT INTO t VALUES(1)");
+    }
+
+    @Test
+    void oneLargeValueFitsIntoAWideRowAndIntoALongListOfRows() {
+        var columns = IntStream.range(0, COLUMNS).mapToObj(i -> "c" + i).collect(Collectors.joining(", "));
+        db.execute("CREATE TABLE wide(" + columns + ")", "INSERT INTO wide(c0) SELECT b FROM large");
+
+        assertThat(draft("UPDATE wide SET c1 = c1 || 'x' RETURNING *")).isInstanceOf(Draft.Ended.class);
+        assertThat(draft("INSERT INTO t VALUES" + "(upper('a')), ".repeat(COLUMNS) + "(zeroblob(" + BYTES + "))"))
+                .isInstanceOf(Draft.Ended.class);
+        assertThat(draft("INSERT INTO t VALUES" + "(hex(random())), ".repeat(COLUMNS) + "(zeroblob(" + BYTES + "))"))
+                .isInstanceOf(Draft.Ended.class);
+    }
+
+    private void refused(String read, String write) {
+        assertThat(db.query(read).getFirst())
+                .isInstanceOfSatisfying(
+                        Failed.class, failed -> assertThat(failed.code()).isEqualTo(18));
+        assertThat(draft(write))
+                .isInstanceOfSatisfying(
+                        Draft.OutOfMemory.class,
+                        stop -> assertThat(stop.message()).contains("in each value"));
+    }
+
+    private Draft draft(String sql) {
+        return db.engine
+                .drafts()
+                .run(List.of(TestTransaction.unlimited(TestEngine.logged(Request.Kind.EXECUTE, false, sql))));
+    }
+}
