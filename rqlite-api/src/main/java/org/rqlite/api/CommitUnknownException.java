@@ -11,7 +11,15 @@ public final class CommitUnknownException extends DatabaseException {
     ///
     /// @param message lower case, no full stop
     public CommitUnknownException(String message) {
-        super(message);
+        super(ErrorCode.UNKNOWN, message);
+    }
+
+    /// The same with a code.
+    ///
+    /// @param code `UNKNOWN` or `CARRIED_OUT`
+    /// @param message lower case, no full stop
+    public CommitUnknownException(ErrorCode code, String message) {
+        super(among(code, ErrorCode.UNKNOWN, ErrorCode.CARRIED_OUT), message);
     }
 
     /// A write that was committed, but whose results cannot be told. Sending it again would tell no more.
@@ -19,14 +27,14 @@ public final class CommitUnknownException extends DatabaseException {
     /// @param why lower case, no full stop
     /// @return for the caller to throw
     public static CommitUnknownException carriedOut(String why) {
-        return new CommitUnknownException(CARRIED_OUT + why);
+        return new CommitUnknownException(ErrorCode.CARRIED_OUT, CARRIED_OUT + why);
     }
 
     /// Whether only the results are unknown.
     ///
     /// @return true for [#carriedOut]
     public boolean isCarriedOut() {
-        return String.valueOf(getMessage()).startsWith(CARRIED_OUT);
+        return code() == ErrorCode.CARRIED_OUT;
     }
 
     @Override

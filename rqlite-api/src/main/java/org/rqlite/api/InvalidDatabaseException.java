@@ -9,14 +9,14 @@ public final class InvalidDatabaseException extends DatabaseException {
 
     /// Refuses what has another beginning.
     public InvalidDatabaseException() {
-        super(SUMMARY);
+        super(ErrorCode.REFUSED, SUMMARY);
     }
 
     /// Refuses a database.
     ///
     /// @param fault what is wrong with it, lower case, no full stop
     public InvalidDatabaseException(String fault) {
-        super(fault.startsWith(SUMMARY) ? fault : SUMMARY + ": " + fault);
+        super(ErrorCode.REFUSED, fault.startsWith(SUMMARY) ? fault : SUMMARY + ": " + fault);
     }
 
     @Override

@@ -10,7 +10,23 @@ public final class OverloadedException extends DatabaseException {
     ///
     /// @param message the queue and its bound
     public OverloadedException(String message) {
-        super(message);
+        super(ErrorCode.UNAVAILABLE, message);
+    }
+
+    /// The same with a code.
+    ///
+    /// @param code `UNAVAILABLE`, `UPGRADING`, `THROTTLED`, `BUSY` or `STOPPED`
+    /// @param message lower case, no full stop
+    public OverloadedException(ErrorCode code, String message) {
+        super(
+                among(
+                        code,
+                        ErrorCode.UNAVAILABLE,
+                        ErrorCode.UPGRADING,
+                        ErrorCode.THROTTLED,
+                        ErrorCode.BUSY,
+                        ErrorCode.STOPPED),
+                message);
     }
 
     @Override
@@ -28,13 +44,13 @@ public final class OverloadedException extends DatabaseException {
     /// @param why lower case, no full stop
     /// @return for the caller to throw
     public static OverloadedException busy(String why) {
-        return new OverloadedException(BUSY + why);
+        return new OverloadedException(ErrorCode.BUSY, BUSY + why);
     }
 
     /// Whether other transactions are in the way.
     ///
     /// @return true for [#busy]
     public boolean isBusy() {
-        return String.valueOf(getMessage()).startsWith(BUSY);
+        return code() == ErrorCode.BUSY;
     }
 }

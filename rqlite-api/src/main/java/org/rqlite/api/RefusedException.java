@@ -18,13 +18,24 @@ public final class RefusedException extends DatabaseException {
 
     /// Refuses a request.
     ///
-    /// @param message the fault and the cure, lower case, no full stop
+    /// @param message the fault and the cure, lower case, no full stop; or the fixed word [#UNAUTHORIZED]
     public RefusedException(String message) {
-        this(message, -1);
+        this(UNAUTHORIZED.equals(message) ? ErrorCode.UNAUTHORIZED : ErrorCode.REFUSED, message, -1);
     }
 
-    private RefusedException(String message, long index) {
-        super(message);
+    /// The same with a code.
+    ///
+    /// @param code `REFUSED`, `UNAUTHORIZED`, `KEY_REUSED` or `STOPPED`
+    /// @param message lower case, no full stop
+    public RefusedException(ErrorCode code, String message) {
+        this(
+                among(code, ErrorCode.REFUSED, ErrorCode.UNAUTHORIZED, ErrorCode.KEY_REUSED, ErrorCode.STOPPED),
+                message,
+                -1);
+    }
+
+    private RefusedException(ErrorCode code, String message, long index) {
+        super(code, message);
         this.index = index;
     }
 
@@ -34,6 +45,7 @@ public final class RefusedException extends DatabaseException {
     /// @return for the caller to throw
     public static RefusedException keyExpired(long index) {
         return new RefusedException(
+                ErrorCode.KEY_EXPIRED,
                 "the Idempotency-Key has expired, and this attempt did nothing: if it was the first, send the request"
                         + " with a higher NUMBER and with " + index + " as SINCE; otherwise check whether an earlier"
                         + " attempt was carried out",
@@ -44,7 +56,7 @@ public final class RefusedException extends DatabaseException {
     ///
     /// @return for the caller to throw
     public static RefusedException keyReused() {
-        return new RefusedException(KEY_REUSED);
+        return new RefusedException(ErrorCode.KEY_REUSED, KEY_REUSED);
     }
 
     /// Whether it is refused because its key has expired.
@@ -58,14 +70,14 @@ public final class RefusedException extends DatabaseException {
     ///
     /// @return true for [#keyReused()]
     public boolean isKeyReused() {
-        return KEY_REUSED.equals(getMessage());
+        return code() == ErrorCode.KEY_REUSED;
     }
 
     /// Whether it is refused for who asks, not for what it holds.
     ///
-    /// @return true if its message is [#UNAUTHORIZED]
+    /// @return true for [ErrorCode#UNAUTHORIZED]
     public boolean isUnauthorized() {
-        return UNAUTHORIZED.equals(getMessage());
+        return code() == ErrorCode.UNAUTHORIZED;
     }
 
     @Override

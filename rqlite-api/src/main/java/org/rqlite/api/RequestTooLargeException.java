@@ -9,7 +9,15 @@ public final class RequestTooLargeException extends DatabaseException {
     ///
     /// @param message the bound and the size met
     public RequestTooLargeException(String message) {
-        super(message);
+        super(ErrorCode.TOO_LARGE, message);
+    }
+
+    /// The same with a code.
+    ///
+    /// @param code `TOO_LARGE` or `STOPPED`
+    /// @param message lower case, no full stop
+    public RequestTooLargeException(ErrorCode code, String message) {
+        super(among(code, ErrorCode.TOO_LARGE, ErrorCode.STOPPED), message);
     }
 
     @Override
