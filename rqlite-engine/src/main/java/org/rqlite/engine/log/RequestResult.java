@@ -19,8 +19,14 @@ public sealed interface RequestResult {
 
     /// The request failed as a whole, such as at COMMIT; nothing of it is in the database.
     ///
+    /// @param sqliteCode SQLite's extended result code; 0 for none
     /// @param message SQLite's own text
-    record Failed(String message) implements RequestResult {}
+    record Failed(int sqliteCode, String message) implements RequestResult {
+        /// A failure that is not SQLite's.
+        public Failed(String message) {
+            this(0, message);
+        }
+    }
 
     /// The request did not run, because it had run before under its key.
     ///

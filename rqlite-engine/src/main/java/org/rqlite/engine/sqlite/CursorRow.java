@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.engine.sqlite;
 
+import org.rqlite.api.ErrorCode;
 import org.rqlite.api.OverloadedException;
 import org.rqlite.api.Row;
 
@@ -46,7 +47,7 @@ final class CursorRow implements Row, AutoCloseable {
         var bytes = statement.columnBytes(column);
         if (bytes.length >= LargeValues.BYTES_MIN) {
             // both fail the whole request, because the sink is in the middle of a row
-            if (limit.reached()) throw new OverloadedException(limit.reason());
+            if (limit.reached()) throw new OverloadedException(ErrorCode.STOPPED, limit.reason());
             largeValues.hold(bytes.length, heldBytes);
             heldBytes += bytes.length;
         }

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
+import org.rqlite.api.ErrorCode;
 import org.rqlite.api.OverloadedException;
 import org.rqlite.api.Request;
 import org.rqlite.api.ResultSink;
@@ -101,7 +102,7 @@ sealed interface Read {
         @Override
         public boolean answerIfStopped() {
             if (!limit.reached()) return false;
-            failSoon(new OverloadedException(limit.reason()));
+            failSoon(new OverloadedException(ErrorCode.STOPPED, limit.reason()));
             return true;
         }
     }

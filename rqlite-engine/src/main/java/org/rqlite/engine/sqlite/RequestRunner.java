@@ -143,7 +143,8 @@ final class RequestRunner {
         if (refused.isEmpty()) return new RequestResult.Answered(results);
         writer.attempt("ROLLBACK");
         writer.statisticsRolledBack();
-        return new RequestResult.Failed(String.valueOf(refused.get().getMessage()));
+        return new RequestResult.Failed(
+                refused.get().code(), String.valueOf(refused.get().getMessage()));
     }
 
     private RequestResult eachAlone(LoggedRequest request) {

@@ -199,7 +199,7 @@ final class TestEngine implements AutoCloseable {
         return switch (result) {
             case RequestResult.Answered(var results) ->
                 results.stream().map(TestEngine::timeless).toList();
-            case RequestResult.Failed(var message) -> List.of(new Failed(-1, message));
+            case RequestResult.Failed(var _, var message) -> List.of(new Failed(-1, message));
             default -> throw new AssertionError("the engine knows no keys: " + result);
         };
     }

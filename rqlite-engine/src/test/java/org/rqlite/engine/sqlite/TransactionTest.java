@@ -66,7 +66,7 @@ class TransactionTest {
         engine.execute("CREATE TABLE bar(p REFERENCES foo(id) DEFERRABLE INITIALLY DEFERRED)");
 
         assertThat(engine.apply(List.of(TestEngine.logged(Request.Kind.EXECUTE, true, "INSERT INTO bar VALUES(1)"))))
-                .containsExactly(new RequestResult.Failed("FOREIGN KEY constraint failed"));
+                .containsExactly(new RequestResult.Failed(787, "FOREIGN KEY constraint failed"));
         assertThat(engine.transaction("INSERT INTO bar VALUES(1)", "INSERT INTO foo VALUES(1, 'a')"))
                 .containsExactly(executed(1, 1), executed(1, 1));
         assertThat(engine.execute("INSERT INTO bar VALUES(2)"))

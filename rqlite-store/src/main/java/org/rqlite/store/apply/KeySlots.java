@@ -186,7 +186,7 @@ public final class KeySlots {
     }
 
     private static long size(RequestResult result) {
-        if (result instanceof RequestResult.Failed(var message)) return OVERHEAD_BYTES + 2L * message.length();
+        if (result instanceof RequestResult.Failed(var _, var message)) return OVERHEAD_BYTES + 2L * message.length();
         var size = 0L;
         if (result instanceof RequestResult.Answered(var results)) {
             for (var each : results) size += OVERHEAD_BYTES + size(each);

@@ -4,6 +4,7 @@ package org.rqlite.store.request;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.rqlite.api.Column;
+import org.rqlite.api.ErrorCode;
 import org.rqlite.api.RefusedException;
 import org.rqlite.api.ResultSink;
 import org.rqlite.api.Row;
@@ -11,6 +12,7 @@ import org.rqlite.api.Served;
 import org.rqlite.api.StatementResult;
 import org.rqlite.api.TransactionFailedException;
 import org.rqlite.api.Value;
+import org.rqlite.engine.log.LoggedTransaction;
 import org.rqlite.engine.log.RequestResult;
 import org.rqlite.store.propose.Committed;
 
@@ -28,7 +30,10 @@ public final class Results {
     public static List<StatementResult> of(RequestResult result) {
         return switch (result) {
             case RequestResult.Answered(var results) -> results;
-            case RequestResult.Failed(var message) -> throw new TransactionFailedException(message);
+            case RequestResult.Failed(var sqliteCode, var message) -> {
+                var code = result.equals(LoggedTransaction.REFUSED) ? ErrorCode.LOST : ErrorCode.FAILED;
+                throw new TransactionFailedException(code, sqliteCode, message);
+            }
             case RequestResult.Repeated repeated -> of(repeated.first());
             case RequestResult.KeyExpired(var index) -> throw RefusedException.keyExpired(index);
             case RequestResult.KeyReused _ -> throw RefusedException.keyReused();
@@ -54,7 +59,7 @@ public final class Results {
         return switch (result) {
             case RequestResult.Answered(var results) ->
                 results.size() <= BRIEF_RESULTS && results.stream().allMatch(Results::isBrief);
-            case RequestResult.Failed(var message) -> message.length() <= BRIEF_TEXT;
+            case RequestResult.Failed(var _, var message) -> message.length() <= BRIEF_TEXT;
             case RequestResult.Repeated _, RequestResult.KeyExpired _, RequestResult.KeyReused _ -> false;
         };
     }
