@@ -39,10 +39,6 @@
     </dependency>
     <dependency>
       <groupId>org.rqlite</groupId>
-      <artifactId>rqlite-http</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.rqlite</groupId>
       <artifactId>rqlite-formation</artifactId>
     </dependency>
     <dependency>

@@ -9,7 +9,6 @@ module org.rqlite.embedded {
     requires java.management;
     requires org.rqlite.api;
     requires org.rqlite.formation;
-    requires org.rqlite.http;
     requires org.rqlite.jdbc;
     requires org.rqlite.security;
     requires org.rqlite.server;

@@ -3,7 +3,6 @@ import org.jspecify.annotations.NullMarked;
 
 /// The client API of a node over HTTP/1.1 and HTTP/2. Knows the database through `org.rqlite.api` only.
 @NullMarked
-@SuppressWarnings("module") // org.rqlite.embedded is built later
 module org.rqlite.http {
     requires transitive org.rqlite.api;
     requires transitive org.rqlite.security;
@@ -26,9 +25,6 @@ module org.rqlite.http {
     exports org.rqlite.http;
     // the webhook sends changes in the form that the feed has
     exports org.rqlite.http.change;
-    // the driver knows failures by the codes of the HTTP API, also in an embedded node
-    exports org.rqlite.http.result to
-            org.rqlite.embedded;
 
     uses org.rqlite.api.ConsoleFiles;
 }

@@ -11,8 +11,9 @@ export const ROOT = origin + pathname;
 /** @type {(status: number, body: string) => Error} */
 export function refusal(status, body) {
   if (status === 401) return new Error("You do not have the permission for this.");
-  const text = body.startsWith('{"') ? JSON.parse(body).error : !body.startsWith("<") && body.trim();
-  return new Error(text || `The request failed with status ${status}.`, { cause: status });
+  const { error, code } = body.startsWith('{"') ? JSON.parse(body) : {};
+  const text = error ?? (!body.startsWith("<") && body.trim());
+  return Object.assign(new Error(text || `The request failed with status ${status}.`, { cause: status }), { code });
 }
 
 /** @type {(path: string, options?: RequestInit) => Promise<Response>} */

@@ -11,6 +11,11 @@ let columns = [];
 /** @type {import("./values.js").Value[][]} */
 let rows = [];
 
+/** @type {(message: string, code?: string) => Error} */
+function failedAsWhole(message, code = "unknown") {
+  return new Error(code === "unknown" ? `${message} If the statement was a write, it may have been applied.` : message);
+}
+
 /** @param {Response} response */
 async function boundedText(response) {
   const reader = /** @type {ReadableStream} */ (response.body).getReader();
@@ -36,14 +41,16 @@ const methods = {
       body: JSON.stringify({ mode, max_rows: ROWS_MAX + 1, statements: [{ sql }] }),
       signal: AbortSignal.timeout(3_600_000),
     }).catch((error) => {
-      throw error.cause ? new Error(`${error.message} If the statement was a write, it may have been applied.`) : error;
+      throw error.cause ? failedAsWhole(error.message, error.code) : error;
     });
     const {
       error,
+      code,
       time,
       results: [result],
     } = parseExactly(await boundedText(response));
-    if (error || result.error) throw new Error(error || result.error);
+    if (error) throw failedAsWhole(error, code);
+    if (result.error) throw new Error(result.error);
     columns = result.columns?.map((/** @type {{name: string}} */ column) => column.name) ?? [];
     rows = result.rows ?? [];
     const cut = rows.splice(ROWS_MAX).length > 0;

@@ -18,8 +18,7 @@ class ModuleTest {
     void exportsItsEntranceOnly() {
         assertThat(module.getDescriptor().exports())
                 .extracting(ModuleDescriptor.Exports::toString)
-                .containsExactlyInAnyOrder(
-                        "org.rqlite.http", "org.rqlite.http.change", "org.rqlite.http.result to [org.rqlite.embedded]");
+                .containsExactlyInAnyOrder("org.rqlite.http", "org.rqlite.http.change");
     }
 
     @Test

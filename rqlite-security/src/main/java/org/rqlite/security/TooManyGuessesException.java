@@ -4,6 +4,7 @@ package org.rqlite.security;
 import java.net.InetAddress;
 import java.time.Duration;
 import org.rqlite.api.DatabaseException;
+import org.rqlite.api.ErrorCode;
 import org.rqlite.api.OverloadedException;
 
 /// A password was not checked, because too many wrong ones have come from its address. Nothing was done, and the
@@ -30,12 +31,11 @@ public final class TooManyGuessesException extends RuntimeException {
 
     /// The form in which another node is told of it, which all releases understand.
     public OverloadedException forPeer() {
-        return new OverloadedException(String.valueOf(getMessage()));
+        return new OverloadedException(ErrorCode.THROTTLED, String.valueOf(getMessage()));
     }
 
     /// Whether a fault came from [#forPeer()].
     public static boolean isFromPeer(DatabaseException fault) {
-        return fault instanceof OverloadedException
-                && String.valueOf(fault.getMessage()).startsWith(BEGIN);
+        return fault.code() == ErrorCode.THROTTLED;
     }
 }

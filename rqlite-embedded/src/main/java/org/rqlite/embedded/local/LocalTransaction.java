@@ -10,7 +10,6 @@ import org.rqlite.api.DatabaseException;
 import org.rqlite.api.IdempotencyKey;
 import org.rqlite.api.TransactionCall;
 import org.rqlite.api.TransactionCall.Action;
-import org.rqlite.http.result.ErrorCode;
 import org.rqlite.jdbc.transport.Exchange;
 import org.rqlite.jdbc.transport.Limits;
 import org.rqlite.jdbc.transport.LostException;
@@ -119,7 +118,7 @@ final class LocalTransaction implements NodeTransaction {
             try {
                 return send(client.key(0));
             } catch (DatabaseException e) {
-                if (!Tries.isPassing(ErrorCode.of(e))) throw Tries.refused(e, limits);
+                if (!Tries.isPassing(e.code())) throw Tries.refused(e, limits);
                 throw limits.stop()
                         .map(client::stopped)
                         .orElseGet(() -> new LostException(String.valueOf(e.getMessage()), e));
@@ -139,7 +138,7 @@ final class LocalTransaction implements NodeTransaction {
                 return streamed ? StreamedRows.begin(client, attempt, limits, this) : results(attempt.run());
             } catch (DatabaseException e) {
                 refused(e);
-                if (!Tries.endsTransaction(ErrorCode.of(e)) && !e.mayHaveCommitted()) state = State.READY;
+                if (!e.code().endsTransaction() && !e.mayHaveCommitted()) state = State.READY;
                 throw e;
             }
         }
@@ -168,7 +167,7 @@ final class LocalTransaction implements NodeTransaction {
 
         @Override
         public void refused(DatabaseException fault) {
-            if (Tries.endsTransaction(ErrorCode.of(fault))) id = "";
+            if (fault.code().endsTransaction()) id = "";
         }
 
         @Override

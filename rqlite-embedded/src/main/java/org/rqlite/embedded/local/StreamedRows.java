@@ -16,7 +16,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.rqlite.api.DatabaseException;
 import org.rqlite.api.SinkClosedException;
-import org.rqlite.http.result.ErrorCode;
 import org.rqlite.jdbc.transport.Limits;
 import org.rqlite.jdbc.transport.LostException;
 import org.rqlite.jdbc.transport.Result;
@@ -155,7 +154,7 @@ final class StreamedRows implements Rows {
             failure = e;
         } catch (DatabaseException e) {
             ending.refused(e);
-            failure = Tries.isPassing(ErrorCode.of(e))
+            failure = Tries.isPassing(e.code())
                     ? new LostException(String.valueOf(e.getMessage()), e)
                     : Tries.refused(e, limits);
         } catch (RuntimeException | Error e) { // such as a row that does not fit into the heap

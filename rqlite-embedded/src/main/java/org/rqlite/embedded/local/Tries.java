@@ -4,14 +4,12 @@ package org.rqlite.embedded.local;
 import java.sql.SQLException;
 import java.sql.SQLInvalidAuthorizationSpecException;
 import java.sql.SQLTransientConnectionException;
-import java.util.Locale;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
-import org.rqlite.api.CommitUnknownException;
 import org.rqlite.api.DatabaseException;
+import org.rqlite.api.ErrorCode;
 import org.rqlite.api.IdempotencyKey;
 import org.rqlite.api.RefusedException;
-import org.rqlite.http.result.ErrorCode;
 import org.rqlite.jdbc.transport.Failures;
 import org.rqlite.jdbc.transport.Limits;
 
@@ -82,12 +80,11 @@ final class Tries {
 
     /// Returns if another try may do better.
     private void check(DatabaseException fault) throws SQLException {
-        var code = ErrorCode.of(fault);
-        inDoubt |= effect != Effect.NONE && code == ErrorCode.UNKNOWN;
-        if (fault instanceof CommitUnknownException known && known.isCarriedOut() && effect != Effect.NONE)
-            throw Failures.unknown(fault.getMessage(), fault);
+        var code = fault.code();
+        inDoubt |= effect != Effect.NONE && fault.mayHaveCommitted();
+        if (code == ErrorCode.CARRIED_OUT && effect != Effect.NONE) throw Failures.unknown(fault.getMessage(), fault);
         if (isPassing(code) || (effect == Effect.COMMIT && inDoubt && code == ErrorCode.BUSY)) return;
-        var settled = !inDoubt || (effect == Effect.COMMIT && endsTransaction(code));
+        var settled = !inDoubt || (effect == Effect.COMMIT && code.endsTransaction());
         throw settled ? refused(fault, limits) : Failures.unknown(fault.getMessage(), fault);
     }
 
@@ -105,24 +102,19 @@ final class Tries {
     }
 
     static boolean isPassing(ErrorCode code) {
-        return code == ErrorCode.UNAVAILABLE || code == ErrorCode.UNKNOWN;
-    }
-
-    /// Whether the transaction is over and has written nothing, whatever an earlier try has done.
-    static boolean endsTransaction(ErrorCode code) {
-        return code == ErrorCode.CONFLICT || code == ErrorCode.LOST || code == ErrorCode.FAILED;
+        return code.general() == ErrorCode.UNAVAILABLE || code.general() == ErrorCode.UNKNOWN;
     }
 
     /// The error of a call that the node has refused for good.
     static SQLException refused(DatabaseException fault, Limits limits) {
         var text = String.valueOf(fault.getMessage());
-        if (fault instanceof RefusedException refusal && refusal.isUnauthorized()) {
+        if (fault.code() == ErrorCode.UNAUTHORIZED) {
             return new SQLInvalidAuthorizationSpecException(
                     "the leader refuses the user: give all nodes the same users, and the data source one of them",
                     "28000");
         }
-        var code = ErrorCode.of(fault).name().toLowerCase(Locale.ROOT);
-        return Failures.refused(code, text, ErrorCode.sqliteCode(fault), limits.stop())
+        var code = fault.code().general().text();
+        return Failures.refused(code, text, fault.sqliteCode(), limits.stop())
                 .orElseGet(() -> new SQLException(text, "HY000", fault));
     }
 }

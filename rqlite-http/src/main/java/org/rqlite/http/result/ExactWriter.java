@@ -193,9 +193,9 @@ public final class ExactWriter implements AnswerWriter {
         }
         var message = String.valueOf(fault.getMessage());
         member("error", message);
-        member("code", ErrorCode.of(fault).text());
-        if (ErrorCode.sqliteCode(fault) != 0) member("sqlite_code", ErrorCode.sqliteCode(fault));
-        if (call != null && !call.action().begins()) open(ErrorCode.of(fault).leavesTransactionOpen());
+        member("code", fault.code().general().text());
+        if (fault.sqliteCode() != 0) member("sqlite_code", fault.sqliteCode());
+        if (call != null && !call.action().begins()) open(!fault.code().endsTransaction() && !fault.mayHaveCommitted());
         whereabouts(
                 fault instanceof RefusedException refusal ? refusal.expiredAt().orElse(0) : 0);
         json.endObject();

@@ -23,7 +23,6 @@ import org.rqlite.api.SinkClosedException;
 import org.rqlite.http.change.ChangeJson;
 import org.rqlite.http.guard.ClientWatch;
 import org.rqlite.http.params.RequestFault;
-import org.rqlite.http.result.ErrorCode;
 
 /// `/db/changes`: the change feed as server-sent events.
 record ChangesEndpoint(Supplier<Services> services, Access access) {
@@ -52,7 +51,7 @@ record ChangesEndpoint(Supplier<Services> services, Access access) {
         } catch (FeedRefusedException e) {
             refuse(exchange, status(e), e, e.oldest());
         } catch (DatabaseException e) {
-            refuse(exchange, ErrorCode.of(e).status(), e, Optional.empty());
+            refuse(exchange, Faults.status(e), e, Optional.empty());
         } catch (SinkClosedException _) { // the client is gone or too slow
             throw exchange.abandon(stream);
         } finally {

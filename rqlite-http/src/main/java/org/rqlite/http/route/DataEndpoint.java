@@ -35,7 +35,6 @@ import org.rqlite.http.params.ExactBody;
 import org.rqlite.http.params.RequestFault;
 import org.rqlite.http.params.StatementParser;
 import org.rqlite.http.result.AnswerWriter;
-import org.rqlite.http.result.ErrorCode;
 import org.rqlite.http.result.ExactWriter;
 import org.rqlite.http.result.ResultForm;
 import org.rqlite.http.result.ResultWriter;
@@ -82,7 +81,7 @@ final class DataEndpoint {
             } catch (FeedRefusedException e) {
                 throw new RequestFault(ChangesEndpoint.status(e), String.valueOf(e.getMessage()));
             } catch (DatabaseException e) {
-                throw new RequestFault(ErrorCode.of(e).status(), message(e));
+                throw new RequestFault(Faults.status(e), message(e));
             } catch (SinkClosedException e) {
                 throw results.fault()
                         .<RuntimeException>map(RequestFault::ofServer)
@@ -120,8 +119,10 @@ final class DataEndpoint {
             var results = exactWriter(exchange, json);
             call.ifPresent(results::answers);
             var fault = write(exchange, request, results);
-            if (fault.isPresent() && results.end(fault.get()))
-                exchange.status(ErrorCode.of(fault.get()).status());
+            if (fault.isPresent() && results.end(fault.get())) {
+                exchange.status(Faults.status(fault.get()));
+                exchange.header(Faults.header(fault.get()));
+            }
         });
     }
 
@@ -135,7 +136,8 @@ final class DataEndpoint {
 
     /// Answers that the key of a request cannot be used, in the same way on all routes.
     void refuseKey(Exchange exchange, DatabaseException fault) {
-        exchange.status(ErrorCode.of(fault).status());
+        exchange.status(Faults.status(fault));
+        exchange.header(Faults.header(fault));
         exchange.json(json -> exactWriter(exchange, json).end(fault));
     }
 
@@ -209,8 +211,10 @@ final class DataEndpoint {
             var empty = json.mark();
             var results = new ResultWriter(json, form, address -> exchange.header(servedBy.other(address)));
             write(exchange, request, results).ifPresent(fault -> {
-                if (ErrorCode.of(fault).isOfKey() && json.reset(empty)) {
-                    exchange.status(ErrorCode.of(fault).status());
+                if (!json.reset(empty)) throw new SinkClosedException("an answer failed after its first part was sent");
+                exchange.header(Faults.header(fault));
+                if (fault.code().isOfKey()) {
+                    exchange.status(Faults.status(fault));
                     exchange.header(CommonHeaders.JSON);
                     exactWriter(exchange, json).end(fault);
                     return;

@@ -28,7 +28,6 @@ import org.rqlite.api.StaleReadException;
 import org.rqlite.api.TransactionFailedException;
 import org.rqlite.http.json.JsonWriter;
 import org.rqlite.http.params.RequestFault;
-import org.rqlite.http.result.ErrorCode;
 import org.rqlite.http.result.ResultForm;
 import org.rqlite.http.result.ResultWriter;
 
@@ -73,7 +72,7 @@ final class LoadEndpoint {
                 return services.get().loads().load(request, results);
             } catch (RefusedException e) {
                 Access.checkLeader(e, "load");
-                if (message(e).equals(OF_RQLITE) || ErrorCode.of(e).isOfKey()) throw e; // the first is 200 there
+                if (message(e).equals(OF_RQLITE) || e.code().isOfKey()) throw e; // the first is 200 there
                 throw new RequestFault(message(e));
             }
         };
@@ -117,7 +116,7 @@ final class LoadEndpoint {
         try {
             services.get().loads().boot(keyed(exchange, bytes));
         } catch (DatabaseException e) {
-            if (!ErrorCode.of(e).isOfKey()) throw bootFault(e);
+            if (!e.code().isOfKey()) throw bootFault(e);
             texts.refuseKey(exchange, e);
             return;
         }
@@ -146,7 +145,7 @@ final class LoadEndpoint {
             served = load.get();
         } catch (DatabaseException e) {
             Access.checkLeader(e, "load");
-            if (!ErrorCode.of(e).isOfKey()) throw loadFault(e);
+            if (!e.code().isOfKey()) throw loadFault(e);
             texts.refuseKey(exchange, e);
             return;
         }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.rqlite.api.CommitUnknownException;
+import org.rqlite.api.ErrorCode;
 import org.rqlite.api.LeaderNotFoundException;
 import org.rqlite.api.NotLeaderException;
 import org.rqlite.api.NotReadyException;
@@ -141,6 +142,21 @@ class DeliveryTest {
 
             assertThat(queues.database.written).isEmpty();
             assertThat(queues.queue.counts().failed()).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void aWriteWhoseDraftWasStoppedIsNotSentAgain() throws InterruptedException {
+        for (var fault : List.of(
+                new TransactionFailedException(ErrorCode.STOPPED, 0, "x"),
+                new RequestTooLargeException(ErrorCode.STOPPED, "x"))) {
+            try (var queues = new Queues(Queues.batches(1, LONG))) {
+                queues.database.keyIndex = OptionalLong.of(7);
+                queues.database.fails(fault);
+
+                assertThat(Queues.outcome(queues.put("A"))).isEqualTo(new Outcome.Dropped("x"));
+                assertThat(queues.database.requests).hasSize(1);
+            }
         }
     }
 

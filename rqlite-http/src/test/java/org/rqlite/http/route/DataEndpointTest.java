@@ -158,6 +158,8 @@ class DataEndpointTest {
         var answer = post("/db/execute?raft_index&pretty", "[\"S\"]");
 
         assertThat(answer.status()).isEqualTo(status);
+        assertThat(answer.headers())
+                .containsEntry("x-rqlite-error", fault.code().text());
         assertThat(answer.headers()).doesNotContainKey("x-rqlite-served-by");
         assertThat(answer.body())
                 .isEqualTo(status == 200 ? "{\n    \"results\": [],\n    \"error\": \"" + body + "\"\n}" : body + "\n");

@@ -64,7 +64,7 @@ class ModulesTest {
         "org.rqlite.api, ''",
         "org.rqlite.jdbc, java.sql",
         "org.rqlite.shell, org.rqlite.api org.rqlite.security org.jline. info.picocli de.siegmar.fastcsv tools.jackson.core jdk.unsupported",
-        "org.rqlite.embedded, java.sql java.management org.rqlite.api org.rqlite.formation org.rqlite.http org.rqlite.jdbc org.rqlite.security org.rqlite.server org.rqlite.store",
+        "org.rqlite.embedded, java.sql java.management org.rqlite.api org.rqlite.formation org.rqlite.jdbc org.rqlite.security org.rqlite.server org.rqlite.store",
         "org.rqlite.engine, org.rqlite.api org.xerial.sqlitejdbc java.sql jdk.management",
         "org.rqlite.security, org.rqlite.api org.rqlite.thirdparty.bcrypt tools.jackson.core java.naming",
         "org.rqlite.store, org.rqlite.api org.rqlite.security org.rqlite.engine org.rqlite.thirdparty.ratis",

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.StringJoiner;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.rqlite.shell.failure.Failure;
 import org.rqlite.shell.failure.ShellException;
@@ -19,9 +18,6 @@ import org.rqlite.shell.value.Value;
 /// Runs statements, within the user's transaction if there is one.
 public final class Database {
     private static final RowSink NO_ROWS = _ -> {};
-    // of the errors in rqlite's form, those that leave no doubt
-    private static final Pattern REFUSED = Pattern.compile(
-            "(?s).*(disallowed|store not|nothing was|constraint|not allowed|not supported|stale read).*");
 
     private final Client client;
     private final Settings settings;
@@ -149,7 +145,9 @@ public final class Database {
         }
         var error = answer.whole().member("error").text();
         if (error.isEmpty()) return noted(answer);
-        if (kind == Request.Kind.READ || REFUSED.matcher(error).matches()) throw new ShellException(error);
+        var code = answer.whole().member("code").textOr(response.code());
+        var didNothing = !code.isEmpty() && !code.equals("unknown");
+        if (kind == Request.Kind.READ || didNothing) throw new ShellException(error);
         throw new ShellException(Failure.UNKNOWN, error, doubt);
     }
 

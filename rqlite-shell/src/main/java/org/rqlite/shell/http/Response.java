@@ -93,12 +93,22 @@ public final class Response extends InputStream {
 
     /// The error code of a request that has failed as a whole, or the empty text.
     public String code() {
-        return status == 200 ? "" : peek().member("code").text();
+        return fullCode().replaceFirst("/.*", "");
+    }
+
+    private String fullCode() {
+        var told = header("X-Rqlite-Error");
+        return told.isEmpty() ? EarlierErrors.of(this) : told;
+    }
+
+    /// Whether a write was carried out, and only its results are lost.
+    boolean isCarriedOut() {
+        return fullCode().equals("unknown/carried_out");
     }
 
     /// Whether nothing was done because other nodes of the cluster know neither keys nor the exact form.
     public boolean awaitsUpgrade() {
-        return status == 503 && message().contains("finish the upgrade");
+        return fullCode().equals("unavailable/upgrading");
     }
 
     /// The beginning of the body.
@@ -118,7 +128,8 @@ public final class Response extends InputStream {
             var hint = "Check the user (-u), the password, and the user's permissions.";
             return new ShellException(Failure.COMMAND, "unauthorized", hint);
         }
-        if (!code().isEmpty()) return new ShellException(peek().member("error").text());
+        var error = peek().member("error").text();
+        if (!code().isEmpty() && !error.isEmpty()) return new ShellException(error);
         return new ShellException(
                 "server responded with " + statusLine() + (message().isEmpty() ? "" : ": ") + message());
     }

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.rqlite.shell.failure.Failure;
 import org.rqlite.shell.failure.ShellException;
@@ -15,8 +14,6 @@ import org.rqlite.shell.failure.ShellException;
 final class Tries {
     private static final Duration DOUBT_MAX = Duration.ofSeconds(30);
     private static final Set<String> OUTCOMES = Set.of("lost", "conflict", "failed");
-    private static final Pattern UNSETTLED =
-            Pattern.compile("committing log|handed over|is stopping|cannot append|may have been carried out");
 
     private final Client client;
     private final Request request;
@@ -98,21 +95,20 @@ final class Tries {
             client.awaitUpgrade();
             return Optional.of(response);
         }
+        // with the status 200 the caller reports the doubt, unless a key can end it
+        var unsettled =
+                code.equals("unknown") && (response.status() != 200 || (!key.isEmpty() && !response.isCarriedOut()));
         // a proxy does not know what has become of the request
-        if (code.equals("unknown")
-                || (response.status() > 500 && response.version().isEmpty())) {
+        if (unsettled || (response.status() > 500 && response.version().isEmpty())) {
             response.close();
             throw new IOException(response.refusal().text());
         }
         var needsLeader = request.target().startsWith("db/") && request.kind() != Request.Kind.ACTION;
-        // in rqlite's form, a request can fail as a whole with the status 200
-        var error = response.message().startsWith("{\"results\":[],")
-                ? response.peek().member("error").text()
-                : "";
-        if (response.status() == 200
-                && !key.isEmpty()
-                && UNSETTLED.matcher(error).find()) throw new IOException(error);
-        var unavailable = response.status() == 503 || error.startsWith("store not ");
+        if (code.equals("stopped")) { // another node would only run into the same
+            if (inDoubt) throw response.refusal();
+            return Optional.of(response);
+        }
+        var unavailable = response.status() == 503 || code.equals("unavailable");
         if (unavailable && needsLeader && (inDoubt || !code.equals("busy"))) {
             response.close();
             refusal = response;

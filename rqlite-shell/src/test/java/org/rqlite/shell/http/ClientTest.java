@@ -78,4 +78,32 @@ class ClientTest {
             assertThat(plain.heads).isEmpty();
         }
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "200, stopped, store not open, stopped",
+        "503, stopped, x, stopped",
+        "413, stopped, x, stopped",
+        "409, failed/cancelled, lost: x, failed",
+        "200, '', stopped: the node is stopping, stopped",
+        "200, '', disallowed pragma, refused",
+        "200, '', timed out committing log, unknown",
+        "200, '', never heard of, ''"
+    })
+    void takesTheCodeBeforeTheTextAndAsksNoOtherNode(int status, String header, String text, String code)
+            throws IOException {
+        var answer = "HTTP/1.1 " + status + " X\r\nX-Rqlite-Version: v1\r\nConnection: close\r\n"
+                + (header.isEmpty() ? "" : "X-Rqlite-Error: " + header + "\r\n")
+                + "\r\n{\"results\":[],\"error\":\"" + text + "\"}";
+        try (var first = StubPort.start(answer);
+                var second = StubPort.http(200, "{}")) {
+            var nodes = new Nodes("http", List.of(first.address(), second.address()), "/");
+            var client = new Client(new Http(new Web(Map.of(), ""), "a:b"), nodes, new Interrupt(), Duration.ZERO);
+
+            var response = client.send(Request.post(Request.Kind.WRITE, "db/execute", ""));
+
+            assertThat(response.code()).isEqualTo(code);
+            assertThat(second.heads).isEmpty();
+        }
+    }
 }

@@ -68,7 +68,7 @@ final class Allowance extends ServerTransportFilter {
     ///
     /// @return why not; empty if it may go on, until [#end]
     Optional<Refusal> begin(RunningCall call) {
-        if (closed) return Optional.of(Refusal.because(PeerException.STOPPING));
+        if (closed) return Optional.of(Refusal.STOPPING);
         if (!free.tryAcquire()) return Optional.of(Refusal.because("too many calls at a time"));
         calls.add(call);
         if (closed) call.stop();
@@ -84,7 +84,7 @@ final class Allowance extends ServerTransportFilter {
     ///
     /// @return why not; empty if it may go on, until [#endRequest]
     Optional<Refusal> beginRequest(int bytes) {
-        if (closed) return Optional.of(Refusal.because(PeerException.STOPPING));
+        if (closed) return Optional.of(Refusal.STOPPING);
         if (!free.tryAcquire()) return Optional.of(Refusal.because("too many calls at a time"));
         if (receive(bytes)) return Optional.empty();
         free.release();
@@ -100,7 +100,7 @@ final class Allowance extends ServerTransportFilter {
     ///
     /// @return why not
     Optional<Refusal> keep(UUID id, ServedStream stream) {
-        if (closed) return Optional.of(Refusal.because(PeerException.STOPPING));
+        if (closed) return Optional.of(Refusal.STOPPING);
         if (streams.size() >= limits.callsMax()) return Optional.of(Refusal.because("too many calls at a time"));
         streams.put(id, stream);
         return Optional.empty();

@@ -26,10 +26,7 @@ final class Failure {
     /// @param sent whether the other side may have the whole message
     static PeerException of(String address, Status status, Metadata trailers, boolean sent) {
         var refusal = Refusal.in(trailers);
-        if (refusal.isPresent()) {
-            return new PeerException(
-                    refusal.get().kind(), address + ": " + refusal.get().text());
-        }
+        if (refusal.isPresent()) return refusal.get().from(address);
         var stranger = sent ? stranger(status) : handshake(status).or(() -> stranger(status));
         if (stranger.isPresent())
             return new PeerException(PeerException.Kind.NOT_A_NODE, address + " " + stranger.get());

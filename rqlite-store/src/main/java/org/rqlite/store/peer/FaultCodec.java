@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.store.peer;
 
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.rqlite.api.CommitUnknownException;
 import org.rqlite.api.DatabaseException;
+import org.rqlite.api.ErrorCode;
 import org.rqlite.api.InvalidDatabaseException;
 import org.rqlite.api.LeaderNotFoundException;
 import org.rqlite.api.NotLeaderException;
@@ -18,7 +21,9 @@ import org.rqlite.engine.log.ByteReader;
 import org.rqlite.engine.log.ByteWriter;
 import org.rqlite.engine.log.EntryFormatException;
 
-/// The bytes of a [DatabaseException]: whoever forwarded the request throws the same kind with the same text.
+/// The bytes of a [DatabaseException]: whoever forwarded the request throws the same kind, code and text.
+///
+/// A fault is the end of its message. Its codes follow its text, where nodes below feature level 5 stop reading.
 final class FaultCodec {
     private static final int NOT_LEADER = 1;
     private static final int LEADER_NOT_FOUND = 2;
@@ -66,11 +71,7 @@ final class FaultCodec {
             case NOT_OPEN -> new NotOpenException();
             case STALE_READ -> new StaleReadException();
             case KEY_EXPIRED -> RefusedException.keyExpired(in.getVar());
-            case REFUSED -> new RefusedException(in.getText());
-            case TRANSACTION_FAILED -> new TransactionFailedException(in.getText());
-            case OVERLOADED -> new OverloadedException(in.getText());
-            case COMMIT_UNKNOWN -> new CommitUnknownException(in.getText());
-            case REQUEST_TOO_LARGE -> new RequestTooLargeException(in.getText());
+            case REFUSED, TRANSACTION_FAILED, OVERLOADED, COMMIT_UNKNOWN, REQUEST_TOO_LARGE -> getText(in, kind);
             case INVALID_DATABASE -> new InvalidDatabaseException(in.getText());
             default -> throw new EntryFormatException("no kind of fault: " + kind);
         };
@@ -79,6 +80,34 @@ final class FaultCodec {
     private static void putText(ByteWriter out, int kind, DatabaseException fault) {
         out.put(kind);
         out.putText(String.valueOf(fault.getMessage()));
+        out.putText(fault.code().text());
+        out.putVar(fault.sqliteCode());
+    }
+
+    private static DatabaseException getText(ByteReader in, int kind) {
+        var message = in.getText();
+        var coded = in.left() > 0;
+        var code = coded ? named(in.getText()) : EarlierFaults.code(message);
+        var sqliteCode = coded ? in.getSmall() : EarlierFaults.sqliteCode(message);
+        try {
+            return switch (kind) {
+                case REFUSED -> new RefusedException(code.orElse(ErrorCode.REFUSED), message);
+                case TRANSACTION_FAILED ->
+                    new TransactionFailedException(code.orElse(ErrorCode.FAILED), sqliteCode, message);
+                case OVERLOADED -> new OverloadedException(code.orElse(ErrorCode.UNAVAILABLE), message);
+                case REQUEST_TOO_LARGE -> new RequestTooLargeException(code.orElse(ErrorCode.TOO_LARGE), message);
+                default -> new CommitUnknownException(code.orElse(ErrorCode.UNKNOWN), message);
+            };
+        } catch (IllegalArgumentException e) {
+            throw new EntryFormatException(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /// Empty for a code of a later release.
+    private static Optional<ErrorCode> named(String text) {
+        return Stream.of(ErrorCode.values())
+                .filter(code -> code.text().equals(text))
+                .findFirst();
     }
 
     private static void putNotLeader(ByteWriter out, NotLeaderException fault) {

@@ -199,7 +199,7 @@ public final class PeerClient implements AutoCloseable {
             return frame.reply().get(); // the stream ends the wait
         } catch (ExecutionException e) {
             if (e.getCause() instanceof PeerException known)
-                throw new PeerException(known.kind(), String.valueOf(known.getMessage()));
+                throw new PeerException(known.kind(), String.valueOf(known.getMessage()), known.isStopping());
             throw new IllegalStateException("a request failed in an unknown way", e.getCause());
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
@@ -224,10 +224,7 @@ public final class PeerClient implements AutoCloseable {
 
     private static PeerException noResults(String address, Reply reply) {
         return switch (reply) {
-            case Reply.Refused refused ->
-                new PeerException(
-                        refused.refusal().kind(),
-                        address + ": " + refused.refusal().text());
+            case Reply.Refused refused -> refused.refusal().from(address);
             case Reply.Broken _ -> new PeerException(Kind.UNKNOWN_FATE, address + ": failed, see that node's log");
             case Reply.Taken _, Reply.Answered _, Reply.Results _, Reply.Large _ ->
                 new PeerException(Kind.UNKNOWN_FATE, address + ": an answer to something else");

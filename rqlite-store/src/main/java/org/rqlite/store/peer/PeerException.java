@@ -7,9 +7,6 @@ import java.io.IOException;
 public final class PeerException extends IOException {
     private static final long serialVersionUID = 1L;
 
-    /// The text by which every release refuses a call while it stops.
-    static final String STOPPING = "this node is stopping";
-
     /// What is certain about a call without an answer.
     public enum Kind {
         /// Nobody accepts connections there; nothing was sent.
@@ -29,13 +26,19 @@ public final class PeerException extends IOException {
     }
 
     private final Kind kind;
+    private final boolean stopping;
 
     /// Says what happened.
     ///
     /// @param kind what is certain
     /// @param message with the address; lower case, no full stop
     public PeerException(Kind kind, String message) {
+        this(kind, message, false);
+    }
+
+    PeerException(Kind kind, String message, boolean stopping) {
         super(message);
+        this.stopping = stopping;
         this.kind = kind;
     }
 
@@ -50,6 +53,6 @@ public final class PeerException extends IOException {
     ///
     /// @return true if so; nothing was done
     public boolean isStopping() {
-        return kind == Kind.REFUSED && String.valueOf(getMessage()).endsWith(STOPPING);
+        return stopping;
     }
 }

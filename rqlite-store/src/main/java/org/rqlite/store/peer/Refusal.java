@@ -14,9 +14,23 @@ import org.rqlite.engine.log.EntryFormatException;
 ///
 /// @param kind of `OTHER_PROTOCOL`, `OTHER_CLUSTER`, `REFUSED`
 /// @param text for people
-record Refusal(PeerException.Kind kind, String text) {
+/// @param stopping whether the node refuses because it stops
+record Refusal(PeerException.Kind kind, String text, boolean stopping) {
+    static final Refusal STOPPING = new Refusal(PeerException.Kind.REFUSED, "this node is stopping", true);
+
+    private static final int STOPPING_TAG = 4; // every release takes a tag that it does not know for REFUSED
+
+    Refusal(PeerException.Kind kind, String text) {
+        this(kind, text, false);
+    }
+
     static Refusal because(String text) {
         return new Refusal(PeerException.Kind.REFUSED, text);
+    }
+
+    /// What the caller throws.
+    PeerException from(String address) {
+        return new PeerException(kind, address + ": " + text, stopping);
     }
 
     /// Ends a call with this.
@@ -37,7 +51,7 @@ record Refusal(PeerException.Kind kind, String text) {
                 switch (kind) {
                     case OTHER_PROTOCOL -> 1;
                     case OTHER_CLUSTER -> 2;
-                    case REFUSED, UNREACHABLE, TIMEOUT, NOT_A_NODE, UNKNOWN_FATE -> 3;
+                    case REFUSED, UNREACHABLE, TIMEOUT, NOT_A_NODE, UNKNOWN_FATE -> stopping ? STOPPING_TAG : 3;
                 });
         out.putText(text);
         return out.toArray();
@@ -46,12 +60,14 @@ record Refusal(PeerException.Kind kind, String text) {
     static Refusal decode(byte[] bytes) {
         try {
             var in = new ByteReader(ByteBuffer.wrap(bytes));
-            var kind = switch (in.get()) {
+            var tag = in.get();
+            var kind = switch (tag) {
                 case 1 -> PeerException.Kind.OTHER_PROTOCOL;
                 case 2 -> PeerException.Kind.OTHER_CLUSTER;
                 default -> PeerException.Kind.REFUSED;
             };
-            return new Refusal(kind, in.getText());
+            var text = in.getText();
+            return new Refusal(kind, text, tag == STOPPING_TAG || EarlierFaults.isStopping(text));
         } catch (EntryFormatException e) {
             return because("refused, but the reason is damaged: " + e.getMessage());
         }

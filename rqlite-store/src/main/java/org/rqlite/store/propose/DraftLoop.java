@@ -10,6 +10,7 @@ import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.rqlite.api.ErrorCode;
 import org.rqlite.api.Halt;
 import org.rqlite.api.NotLeaderException;
 import org.rqlite.api.RequestTooLargeException;
@@ -112,7 +113,8 @@ public final class DraftLoop {
                 : parts.drafts().run(requests)) {
             case Draft.Ended(var count, var current) -> turn.ended(count, current, System.nanoTime() - begun);
             case Draft.OutOfBudget spent -> turn.refuse(new OutOfBudgetException(spent));
-            case Draft.Stopped(var message) -> turn.refuse(new TransactionFailedException(message + NOTHING_WRITTEN));
+            case Draft.Stopped(var message) ->
+                turn.refuse(new TransactionFailedException(ErrorCode.STOPPED, 0, message + NOTHING_WRITTEN));
             case Draft.OutOfMemory(var message) -> turn.refuse(tooLarge(message, reads));
             case Draft.OutOfRoom _ ->
                 turn.refuse(tooLarge(parts.room().exceeded(requests.getFirst().roomBytes()), reads));
@@ -137,7 +139,7 @@ public final class DraftLoop {
 
     private static RuntimeException tooLarge(String message, boolean reads) {
         if (reads) return new OutOfBudgetException(new Draft.OutOfBudget(0, List.of()));
-        return new RequestTooLargeException(message + NOTHING_WRITTEN);
+        return new RequestTooLargeException(ErrorCode.STOPPED, message + NOTHING_WRITTEN);
     }
 
     private DraftRequest limited(Proposal proposal) {

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import org.rqlite.api.ErrorCode;
 import org.rqlite.api.OverloadedException;
 import org.rqlite.api.TransactionFailedException;
 import org.rqlite.engine.log.EncodedRequest;
@@ -108,7 +109,7 @@ public final class Proposal {
         var why = wasRunning ? cancelled().or(() -> Optional.of(late)) : cancelled();
         outcome.completeExceptionally(
                 why.isPresent()
-                        ? new TransactionFailedException(why.get() + DraftLoop.NOTHING_WRITTEN)
+                        ? new TransactionFailedException(ErrorCode.STOPPED, 0, why.get() + DraftLoop.NOTHING_WRITTEN)
                         : new OverloadedException("timed out waiting to append to the log" + holder));
     }
 

@@ -11,6 +11,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.rqlite.api.CommitUnknownException;
 import org.rqlite.api.DatabaseException;
+import org.rqlite.api.ErrorCode;
 import org.rqlite.api.IdempotencyKey;
 import org.rqlite.api.LeaderNotFoundException;
 import org.rqlite.api.NotLeaderException;
@@ -23,7 +24,6 @@ import org.rqlite.api.RefusedException;
 import org.rqlite.api.Request;
 import org.rqlite.api.ResultSink;
 import org.rqlite.api.Served;
-import org.rqlite.api.TransactionFailedException;
 import org.rqlite.store.peer.Outbound;
 import org.rqlite.store.peer.PeerClient;
 import org.rqlite.store.peer.PeerException;
@@ -130,8 +130,10 @@ public final class Forwarding {
         if (hasLevel()) return;
         var _ = search.run(timeout, () -> false, () -> true, _ -> true);
         if (Polling.until(this::hasLevel, LEVEL_WAIT)) return;
-        throw new OverloadedException("/db/statements and Idempotency-Key are not available until all nodes of the"
-                + " cluster have this version: finish the upgrade; nothing was done");
+        throw new OverloadedException(
+                ErrorCode.UPGRADING,
+                "/db/statements and Idempotency-Key are not available until all nodes of the"
+                        + " cluster have this version: finish the upgrade; nothing was done");
     }
 
     /// The attempts to serve one request. Its caller's thread only.
@@ -170,8 +172,7 @@ public final class Forwarding {
 
         /// Whether the fault tells what became of the request, and not only of one attempt.
         private static boolean isOutcome(DatabaseException fault) {
-            return (fault instanceof CommitUnknownException known && known.isCarriedOut())
-                    || (fault instanceof TransactionFailedException && !fault.isStopped());
+            return fault.code() == ErrorCode.CARRIED_OUT || fault.code().endsTransaction();
         }
 
         private boolean mayGoOn(DatabaseException fault) {

@@ -14,7 +14,6 @@ import org.rqlite.api.DatabaseException;
 import org.rqlite.api.Exact;
 import org.rqlite.api.IdempotencyKey;
 import org.rqlite.api.Request;
-import org.rqlite.api.RequestTooLargeException;
 import org.rqlite.api.ResultSink;
 import org.rqlite.api.Served;
 import org.rqlite.api.Statement;
@@ -260,7 +259,7 @@ public final class LocalDatabase {
             throw CommitUnknownException.carriedOut("its results were lost with the leader");
         try {
             Results.handOver(all, request.qualified(), results);
-        } catch (RequestTooLargeException e) {
+        } catch (DatabaseException e) {
             if (readsOnly(request)) throw e;
             // that exception would tell the client that nothing was written
             throw CommitUnknownException.carriedOut(String.valueOf(e.getMessage()));

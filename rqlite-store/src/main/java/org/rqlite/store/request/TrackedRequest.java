@@ -6,6 +6,7 @@ import java.util.HexFormat;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import org.rqlite.api.ErrorCode;
 import org.rqlite.api.IdempotencyKey;
 import org.rqlite.api.Origin;
 import org.rqlite.api.RefusedException;
@@ -99,7 +100,7 @@ public final class TrackedRequest {
     /// @throws RefusedException if the request was cancelled
     void requireNotCancelled() {
         var reason = cancellation.reason();
-        if (reason.isPresent()) throw new RefusedException(reason.get());
+        if (reason.isPresent()) throw new RefusedException(ErrorCode.STOPPED, reason.get());
     }
 
     /// The request as an operator sees it, with texts of bounded length.

@@ -4,6 +4,7 @@ package org.rqlite.store.transaction;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
+import org.rqlite.api.ErrorCode;
 import org.rqlite.api.OverloadedException;
 import org.rqlite.api.ResultSink;
 import org.rqlite.api.TransactionFailedException;
@@ -66,6 +67,7 @@ record PinnedCalls(SqliteEngine engine, TransactionCounters counters) {
             var failure = digest.failure();
             if (failure != null && (digest.text().isEmpty() || !held)) {
                 throw new OverloadedException(
+                        (failure.code() & 0xff) == Transaction.INTERRUPT ? ErrorCode.STOPPED : ErrorCode.UNAVAILABLE,
                         failure.message() + ", while the earlier reads of the transaction were repeated");
             }
             transcript.recheck(i, digest);

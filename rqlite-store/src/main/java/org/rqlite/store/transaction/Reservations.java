@@ -11,6 +11,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
+import org.rqlite.api.ErrorCode;
 import org.rqlite.api.OverloadedException;
 import org.rqlite.api.RefusedException;
 import org.rqlite.engine.log.LoggedRequest;
@@ -54,7 +55,7 @@ final class Reservations {
             while (!condition.getAsBoolean()) {
                 if (Thread.currentThread().isInterrupted()) cancellation.cancel(Cancellation.CLIENT_GONE);
                 var reason = cancellation.reason();
-                if (reason.isPresent()) throw new RefusedException(reason.get());
+                if (reason.isPresent()) throw new RefusedException(ErrorCode.STOPPED, reason.get());
                 var left = deadlineNanos - System.nanoTime();
                 if (left <= 0)
                     throw OverloadedException.busy(

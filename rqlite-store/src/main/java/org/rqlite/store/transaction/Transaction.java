@@ -11,6 +11,9 @@ import org.rqlite.store.request.TransactionId;
 
 /// An open transaction at its home. It serves one call at a time. The fields that are not private belong to that call.
 final class Transaction {
+    /// SQLite's code for a statement that was stopped.
+    static final int INTERRUPT = 9;
+
     final TransactionId id;
     final String user;
     final boolean readsOnly;

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.rqlite.api.Column;
 import org.rqlite.api.CommitUnknownException;
 import org.rqlite.api.DatabaseException;
+import org.rqlite.api.ErrorCode;
 import org.rqlite.api.IdempotencyKey;
 import org.rqlite.api.LeaderNotFoundException;
 import org.rqlite.api.NotLeaderException;
@@ -31,6 +32,7 @@ import org.rqlite.api.Peer;
 import org.rqlite.api.ReadPolicy;
 import org.rqlite.api.RefusedException;
 import org.rqlite.api.Request;
+import org.rqlite.api.RequestTooLargeException;
 import org.rqlite.api.ResultSink;
 import org.rqlite.api.Row;
 import org.rqlite.api.Served;
@@ -239,6 +241,29 @@ class ForwardingTest {
                     .hasMessageContaining("the leader did not answer, the request may have been carried out");
             assertThat(next.runs).hasValue(0);
             end.countDown();
+        }
+    }
+
+    @Test
+    void aWriteWhoseDraftWasStoppedGoesToNoOtherLeader() throws IOException {
+        try (var leader = new OtherNode();
+                var next = new OtherNode()) {
+            for (var fault : List.of(
+                    new TransactionFailedException(ErrorCode.STOPPED, 0, "x"),
+                    new RequestTooLargeException(ErrorCode.STOPPED, "x"))) {
+                var leadership = SetLeadership.of(leader);
+                leader.runner = (_, _) -> {
+                    leadership.other = Optional.of(next.peer());
+                    throw fault;
+                };
+
+                assertThatThrownBy(() -> forwarding(leadership, WAIT).run(tracked(write()), false, NEVER, results))
+                        .isInstanceOfSatisfying(
+                                DatabaseException.class,
+                                e -> assertThat(e.code()).isEqualTo(ErrorCode.STOPPED));
+            }
+            assertThat(leader.runs).hasValue(2);
+            assertThat(next.runs).hasValue(0);
         }
     }
 
