@@ -74,6 +74,21 @@ final class Transcript {
         pinnedBytes += result.size();
     }
 
+    /// How far a transcript had come.
+    record Mark(int size, int pinned, long pinnedBytes, boolean writes) {}
+
+    Mark mark() {
+        return new Mark(size(), pinned, pinnedBytes, writes);
+    }
+
+    /// Forgets the steps that were added since.
+    void backTo(Mark mark) {
+        lines.subList(mark.size(), size()).clear();
+        pinned = mark.pinned();
+        pinnedBytes = mark.pinnedBytes();
+        writes = mark.writes();
+    }
+
     /// Takes the result of a step that has run again.
     ///
     /// @throws TransactionFailedException if it is another than before
