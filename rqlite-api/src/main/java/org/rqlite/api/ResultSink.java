@@ -46,6 +46,11 @@ public interface ResultSink {
     /// @param changes its own
     default void changed(Changes changes) {}
 
+    /// The stamp of a statement of a transaction; told before its [#columns], or before [#failed] if it has none.
+    ///
+    /// @param stamp as [Stamp#text()] makes it
+    default void stamp(String stamp) {}
+
     /// The digest of a result that has become part of a transaction; told before [#rowsEnd] or [#failed].
     ///
     /// @param digest 32 hexadecimal digits

@@ -2,12 +2,14 @@
 package org.rqlite.api;
 
 import java.util.List;
+import java.util.Optional;
 
 /// What an [Exact] request does with a transaction that spans several requests.
 ///
 /// @param action what it does
-/// @param id of the transaction; empty when it begins
-/// @param number of the call; 1 begins the transaction, and a commit or a rollback has 0
+/// @param id of the transaction; when it begins, that of the one that it resumes, or empty
+/// @param number of the call; 1 begins the transaction, and a rollback has 0. A commit has that of the last
+///     call whose results its client has seen, or 0 if it does not say.
 /// @param checks one for each statement of the request
 public record TransactionCall(Action action, String id, int number, List<Check> checks) {
     /// What a call does.
@@ -38,7 +40,17 @@ public record TransactionCall(Action action, String id, int number, List<Check> 
     /// @param rowid whether it is told the rowid of an inserted row
     /// @param rowsMax most rows that it is told; zero means all
     /// @param expected the digest that the result must have, in place of being told; empty for none
-    public record Check(boolean rowid, long rowsMax, String expected) {}
+    /// @param stamp with which it has run before; empty for the present time and a new seed
+    public record Check(boolean rowid, long rowsMax, String expected, Optional<Stamp> stamp) {
+        /// One without a stamp.
+        ///
+        /// @param rowid whether the client is told the rowid of an inserted row
+        /// @param rowsMax most rows that it is told; zero means all
+        /// @param expected the digest that the result must have; empty for none
+        public Check(boolean rowid, long rowsMax, String expected) {
+            this(rowid, rowsMax, expected, Optional.empty());
+        }
+    }
 
     /// Copies `checks`.
     public TransactionCall {

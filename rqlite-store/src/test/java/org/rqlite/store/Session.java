@@ -14,9 +14,11 @@ import org.rqlite.api.IdempotencyKey;
 import org.rqlite.api.Origin;
 import org.rqlite.api.ReadPolicy;
 import org.rqlite.api.Request;
+import org.rqlite.api.RequestTooLargeException;
 import org.rqlite.api.ResultSink;
 import org.rqlite.api.Row;
 import org.rqlite.api.Served;
+import org.rqlite.api.Stamp;
 import org.rqlite.api.Statement;
 import org.rqlite.api.TransactionCall;
 import org.rqlite.api.TransactionCall.Action;
@@ -31,11 +33,12 @@ final class Session {
     String id = "";
     boolean open;
     int calls;
+    boolean refusesRows; // as a node does that cannot forward them
     Served served = Served.LOCALLY;
 
     private final Action mode;
     private final List<String> transcript = new ArrayList<>();
-    private final List<String> digests = new ArrayList<>();
+    private final List<TransactionCall.Check> checks = new ArrayList<>();
 
     Session(ClusterNode node, Action mode) {
         this.node = node;
@@ -47,11 +50,11 @@ final class Session {
     }
 
     List<String> run(String... sql) {
-        var checks = Arrays.stream(sql)
+        var fresh = Arrays.stream(sql)
                 .map(_ -> new TransactionCall.Check(asksRowid, 0, ""))
                 .toList();
         var results = call(
-                new TransactionCall(calls == 0 ? mode : Action.RUN, id, calls + 1, checks),
+                new TransactionCall(calls == 0 ? mode : Action.RUN, id, calls + 1, fresh),
                 List.of(sql),
                 Optional.empty());
         calls++;
@@ -61,10 +64,8 @@ final class Session {
 
     /// Begins anew with all that it has been told so far.
     void resume() {
-        var checks = digests.stream()
-                .map(digest -> new TransactionCall.Check(asksRowid, 0, digest))
-                .toList();
-        var _ = call(new TransactionCall(mode, "", 1, checks), List.copyOf(transcript), Optional.empty());
+
+        var _ = call(new TransactionCall(mode, id, 1, checks), List.copyOf(transcript), Optional.empty());
         calls = 1;
         id = served.transaction();
     }
@@ -74,7 +75,7 @@ final class Session {
     }
 
     List<String> commit(IdempotencyKey key) {
-        return call(new TransactionCall(Action.COMMIT, id, 0, List.of()), List.of(), Optional.of(key));
+        return call(new TransactionCall(Action.COMMIT, id, calls, List.of()), List.of(), Optional.of(key));
     }
 
     void rollBack() {
@@ -104,6 +105,8 @@ final class Session {
         private final Collected collected = new Collected();
         private final List<String> sql;
         private int told;
+        private String digest = "";
+        private Optional<Stamp> stamp = Optional.empty();
 
         Told(List<String> sql) {
             this.sql = sql;
@@ -115,6 +118,7 @@ final class Session {
         @Override
         public void failed(int code, String message) {
             collected.failed(code, message);
+            end();
         }
 
         @Override
@@ -122,6 +126,7 @@ final class Session {
 
         @Override
         public void row(Row row) {
+            if (refusesRows) throw new RequestTooLargeException("a row is too large");
             collected.row(row);
         }
 
@@ -132,12 +137,25 @@ final class Session {
         }
 
         @Override
-        public void digest(String digest) {
-            transcript.add(sql.get(told++));
-            digests.add(digest);
+        public void stamp(String text) {
+            stamp = Stamp.parse(text);
         }
 
         @Override
-        public void rowsEnd(long elapsedNanos) {}
+        public void digest(String text) {
+            digest = text;
+        }
+
+        private void end() {
+            if (digest.isEmpty()) return;
+            transcript.add(sql.get(told++));
+            checks.add(new TransactionCall.Check(asksRowid, 0, digest, stamp));
+            digest = "";
+        }
+
+        @Override
+        public void rowsEnd(long elapsedNanos) {
+            end();
+        }
     }
 }

@@ -57,7 +57,7 @@ class TransactionClusterTest {
             var first = new IdempotencyKey("", "a", 1, 0);
             assertThat(committed.commit(first)).containsExactly("changed 1 rowid 1");
             var open = Session.of(follower);
-            open.run("SELECT x FROM t", "INSERT INTO t VALUES('resumed')");
+            open.run("SELECT x, random(), unixepoch('subsec') FROM t", "INSERT INTO t VALUES('resumed')");
 
             old.crash();
             cluster.awaitLeaderOtherThan(old);

@@ -363,7 +363,7 @@ class TransactionsTest {
                 .isTrue();
 
         assertThat(node.execute("DELETE FROM b")).singleElement().asString().endsWith("rows=0");
-        assertThatThrownBy(() -> session.run("SELECT 1")).hasMessageStartingWith("lost:");
+        assertThatThrownBy(() -> session.run("SELECT 1")).hasMessageContaining("cancelled by an operator");
     }
 
     @Test

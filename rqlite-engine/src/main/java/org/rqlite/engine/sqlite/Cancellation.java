@@ -11,6 +11,7 @@ public final class Cancellation {
     public static final String CLIENT_GONE = "stopped: the client went away";
 
     private final AtomicReference<@Nullable String> reason = new AtomicReference<>();
+    private volatile boolean byOperator;
 
     /// Creates one that is not cancelled.
     public Cancellation() {}
@@ -20,6 +21,21 @@ public final class Cancellation {
     /// @param why the error that the client gets
     public void cancel(String why) {
         reason.compareAndSet(null, why);
+    }
+
+    /// The same for an operator, against whose will nothing may be resumed.
+    ///
+    /// @param why the error that the client gets
+    public void cancelAsOperator(String why) {
+        byOperator = true;
+        cancel(why);
+    }
+
+    /// Whether an operator has cancelled the request.
+    ///
+    /// @return true even if it had been stopped for another reason before
+    public boolean isByOperator() {
+        return byOperator;
     }
 
     /// Why the request must stop.

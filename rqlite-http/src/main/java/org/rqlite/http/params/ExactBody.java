@@ -5,12 +5,14 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongConsumer;
 import java.util.regex.Pattern;
 import org.rqlite.api.Bytes;
 import org.rqlite.api.Exact;
 import org.rqlite.api.Parameter;
+import org.rqlite.api.Stamp;
 import org.rqlite.api.Statement;
 import org.rqlite.api.TransactionCall;
 import org.rqlite.api.Value;
@@ -39,9 +41,9 @@ public record ExactBody(List<Statement> statements, Exact exact, boolean readOnl
         /// The beginning of a transaction.
         FIRST_CALL(
                 List.of("statements", "last_insert_id", "max_rows"),
-                List.of("sql", "args", "rowid", "max_rows", "expect")),
+                List.of("sql", "args", "rowid", "max_rows", "expect", "stamp")),
         /// A later call.
-        LATER_CALL(List.of("statements", "max_rows"), List.of("sql", "args", "rowid", "max_rows", "expect"));
+        LATER_CALL(List.of("statements", "max_rows"), List.of("sql", "args", "rowid", "max_rows", "expect", "stamp"));
 
         @SuppressWarnings("ImmutableEnumChecker") // made by List.of
         private final List<String> members;
@@ -91,7 +93,7 @@ public record ExactBody(List<Statement> statements, Exact exact, boolean readOnl
             throw new RequestFault("\"mode\" must be write, read or describe");
         var exact = new Exact(lastInsertId, rowsMax, mode.equals("describe"));
         checks.replaceAll(check -> check.rowsMax() == OF_CALL
-                ? new TransactionCall.Check(check.rowid(), exact.rowsMax(), check.expected())
+                ? new TransactionCall.Check(check.rowid(), exact.rowsMax(), check.expected(), check.stamp())
                 : check);
         return new ExactBody(statements, exact, !mode.equals("write"), checks);
     }
@@ -109,18 +111,20 @@ public record ExactBody(List<Statement> statements, Exact exact, boolean readOnl
             var rowid = false;
             var rowsMax = OF_CALL;
             var expected = "";
+            var stamp = Optional.<Stamp>empty();
             while (body.next() != JsonToken.END_OBJECT) {
                 switch (name(body, seen, use.ofStatement)) {
                     case "sql" -> sql = string(body);
                     case "args" -> parameters = parameters(body);
                     case "rowid" -> rowid = flag(body);
                     case "max_rows" -> rowsMax = integer(body, 0, Long.MAX_VALUE);
+                    case "stamp" -> stamp = Optional.of(stamp(body));
                     default -> expected = digest(body);
                 }
             }
             if (!seen.contains("sql")) throw new RequestFault("a statement has no \"sql\"");
             statements.add(new Statement(sql.isEmpty() ? " " : sql, parameters)); // an empty text would have no result
-            if (use != Use.ALONE) checks.add(new TransactionCall.Check(rowid, rowsMax, expected));
+            if (use != Use.ALONE) checks.add(new TransactionCall.Check(rowid, rowsMax, expected, stamp));
         }
     }
 
@@ -138,6 +142,11 @@ public record ExactBody(List<Statement> statements, Exact exact, boolean readOnl
         var token = body.next();
         if (!token.isBoolean()) throw new RequestFault("\"rowid\" must be true or false");
         return token == JsonToken.VALUE_TRUE;
+    }
+
+    private static Stamp stamp(JsonBody body) {
+        return Stamp.parse(string(body))
+                .orElseThrow(() -> new RequestFault("\"stamp\" must be the stamp of an earlier result"));
     }
 
     private static String digest(JsonBody body) {

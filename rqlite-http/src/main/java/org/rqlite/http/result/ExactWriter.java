@@ -27,6 +27,7 @@ public final class ExactWriter implements AnswerWriter {
     private final JsonWriter.Mark start;
     private @Nullable TransactionCall call;
     private String digest = ""; // of the result under way
+    private String stamp = ""; // of the next result
     private boolean inResult;
     private boolean inRows;
     private boolean counted; // the result has rows or counters
@@ -63,8 +64,19 @@ public final class ExactWriter implements AnswerWriter {
     }
 
     @Override
+    public void stamp(String text) {
+        stamp = text;
+    }
+
+    @Override
     public void digest(String text) {
         digest = text;
+    }
+
+    private void beginResult() {
+        json.beginObject();
+        if (!stamp.isEmpty()) member("stamp", stamp);
+        stamp = "";
     }
 
     private void endResult() {
@@ -89,7 +101,7 @@ public final class ExactWriter implements AnswerWriter {
     @Override
     public void failed(int code, String message) {
         endRows();
-        if (!inResult) json.beginObject();
+        if (!inResult) beginResult();
         member("error", message);
         member("sqlite_code", code);
         endResult();
@@ -97,7 +109,7 @@ public final class ExactWriter implements AnswerWriter {
 
     @Override
     public void columns(List<Column> columns) {
-        json.beginObject();
+        beginResult();
         inResult = true;
         counted = !columns.isEmpty();
         if (columns.isEmpty()) return;

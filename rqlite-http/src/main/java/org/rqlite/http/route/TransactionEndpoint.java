@@ -13,7 +13,8 @@ import org.rqlite.http.params.RequestFault;
 record TransactionEndpoint(DataEndpoint data) {
     static final String PATH = "/db/tx";
 
-    private static final Pattern BELOW = Pattern.compile("/([0-9a-z]{1,64})(/commit)?");
+    private static final Pattern ID = Pattern.compile("[0-9a-z]{1,64}");
+    private static final Pattern BELOW = Pattern.compile("/(" + ID + ")(/commit)?");
     private static final Pattern NUMBER = Pattern.compile("[1-9][0-9]{0,8}");
 
     /// @param exchange a `POST` or a `DELETE`
@@ -32,10 +33,11 @@ record TransactionEndpoint(DataEndpoint data) {
                 exchange.memory()::use);
         TransactionCall call;
         if (rest.isEmpty()) {
-            call = new TransactionCall(beginning(exchange), "", 1, body.checks());
+            call = new TransactionCall(beginning(exchange), resumed(exchange), 1, body.checks());
         } else if (commits || exchange.isDelete()) {
             if (!body.statements().isEmpty()) throw new RequestFault("a commit or a rollback takes no statements");
-            call = new TransactionCall(commits ? Action.COMMIT : Action.ROLLBACK, below.group(1), 0, List.of());
+            call = new TransactionCall(
+                    commits ? Action.COMMIT : Action.ROLLBACK, below.group(1), commits ? seen(exchange) : 0, List.of());
         } else {
             call = new TransactionCall(Action.RUN, below.group(1), number(exchange), body.checks());
         }
@@ -49,6 +51,19 @@ record TransactionEndpoint(DataEndpoint data) {
             case "read" -> Action.BEGIN_READ;
             default -> throw new RequestFault("mode must be deferred, immediate or read");
         };
+    }
+
+    private static String resumed(Exchange exchange) {
+        var id = exchange.parameters().text("resumes");
+        if (id.isEmpty() || ID.matcher(id).matches()) return id;
+        throw new RequestFault("the parameter resumes must be the id of a transaction");
+    }
+
+    private static int seen(Exchange exchange) {
+        var text = exchange.parameters().text("calls");
+        if (text.isEmpty()) return 0;
+        if (NUMBER.matcher(text).matches()) return Integer.parseInt(text);
+        throw new RequestFault("the parameter calls must give the number of the last call that has returned results");
     }
 
     private static int number(Exchange exchange) {

@@ -12,6 +12,7 @@ import org.rqlite.api.IdempotencyKey;
 import org.rqlite.api.Origin;
 import org.rqlite.api.ReadPolicy;
 import org.rqlite.api.Request;
+import org.rqlite.api.Stamp;
 import org.rqlite.api.TransactionCall;
 import org.rqlite.engine.log.ByteReader;
 import org.rqlite.engine.log.ByteWriter;
@@ -34,6 +35,9 @@ final class ForwardCodec {
     private static final int EXACT = 32;
     private static final int KEYED = 64;
     private static final int CALL = 128;
+    // of a check
+    private static final int ROWID = 1;
+    private static final int STAMPED = 2; // clients get stamps from feature level 5
     // numbered by their places here
     private static final List<TransactionCall.Action> ACTIONS = List.of(
             TransactionCall.Action.BEGIN_DEFERRED,
@@ -116,9 +120,10 @@ final class ForwardCodec {
         out.putVar(call.number());
         out.putVar(call.checks().size());
         for (var check : call.checks()) {
-            out.putFlag(check.rowid());
+            out.put((check.rowid() ? ROWID : 0) | (check.stamp().isPresent() ? STAMPED : 0));
             out.putVar(check.rowsMax());
             out.putText(check.expected());
+            check.stamp().ifPresent(stamp -> out.putText(stamp.text()));
         }
     }
 
@@ -130,10 +135,19 @@ final class ForwardCodec {
         var id = in.getText();
         var number = in.getSmall();
         var checks = new ArrayList<TransactionCall.Check>();
-        for (var left = in.getCount(3); left > 0; left--)
-            checks.add(new TransactionCall.Check(in.getFlag(), Math.max(0, in.getVar()), in.getText()));
+        for (var left = in.getCount(3); left > 0; left--) checks.add(getCheck(in));
         var call = new TransactionCall(ACTIONS.get(action), id, number, checks);
         return new Exact(exact.lastInsertId(), exact.rowsMax(), exact.describes(), Optional.of(call));
+    }
+
+    private static TransactionCall.Check getCheck(ByteReader in) {
+        var flags = in.get();
+        if (flags > (ROWID | STAMPED)) throw new EntryFormatException("unknown flags of a check: " + flags);
+        return new TransactionCall.Check(
+                (flags & ROWID) != 0,
+                Math.max(0, in.getVar()),
+                in.getText(),
+                (flags & STAMPED) == 0 ? Optional.empty() : Stamp.parse(in.getText()));
     }
 
     static void put(ByteWriter out, IdempotencyKey key) {

@@ -75,6 +75,7 @@ final class ResultAssembly {
             case ResultPieces.CHANGED ->
                 sink.changed(new Changes(
                         in.getSigned(), in.getFlag() ? OptionalLong.of(in.getSigned()) : OptionalLong.empty()));
+            case ResultPieces.STAMP -> sink.stamp(in.getText());
             case ResultPieces.DIGEST -> sink.digest(in.getText());
             case ResultPieces.ROW -> {
                 if (columns < 0) throw new EntryFormatException("a row without columns");

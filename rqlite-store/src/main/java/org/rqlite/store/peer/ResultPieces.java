@@ -31,6 +31,7 @@ final class ResultPieces implements ResultSink {
     static final int REPEATED = 10;
     static final int DIGEST = 11;
     static final int LEFT_OPEN = 12;
+    static final int STAMP = 13; // from feature level 5
 
     static final int NULL = 0;
     static final int INTEGER = 1;
@@ -104,6 +105,13 @@ final class ResultPieces implements ResultSink {
         out.putSigned(changes.rowsAffected());
         out.putFlag(changes.rowid().isPresent());
         changes.rowid().ifPresent(out::putSigned);
+        end(start);
+    }
+
+    @Override
+    public void stamp(String text) {
+        var start = begin(STAMP);
+        out.putText(text);
         end(start);
     }
 

@@ -74,6 +74,11 @@ final class MeasuredSink implements ResultSink {
     }
 
     @Override
+    public void stamp(String text) {
+        sink.stamp(text);
+    }
+
+    @Override
     public void digest(String digest) {
         sink.digest(digest);
     }

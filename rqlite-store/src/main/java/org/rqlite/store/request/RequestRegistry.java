@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.rqlite.api.Request;
@@ -23,7 +24,7 @@ import org.rqlite.store.peer.RequestHandle;
 /// the size of the map.
 public final class RequestRegistry {
     /// The error of a request that an operator has cancelled.
-    static final String BY_OPERATOR = "stopped: cancelled by an operator";
+    public static final String BY_OPERATOR = "stopped: cancelled by an operator";
 
     private static final String BY_CLIENT = "stopped: cancelled by its client";
 
@@ -84,8 +85,9 @@ public final class RequestRegistry {
     public Answer answer(Question.OfRunning question) {
         return switch (question) {
             case Question.Running _ -> new Answer.Running(list());
-            case Question.Cancel(var id) -> cancel(tracked -> tracked.id().equals(id), BY_OPERATOR);
-            case Question.CancelOwn(var key) -> cancel(tracked -> tracked.has(key), BY_CLIENT);
+            case Question.Cancel(var id) ->
+                cancel(tracked -> tracked.id().equals(id), it -> it.cancelAsOperator(BY_OPERATOR));
+            case Question.CancelOwn(var key) -> cancel(tracked -> tracked.has(key), it -> it.cancel(BY_CLIENT));
         };
     }
 
@@ -108,12 +110,12 @@ public final class RequestRegistry {
         return new Listing(nodeId(), all.size(), oldest);
     }
 
-    private Answer.Cancelled cancel(Predicate<TrackedRequest> meant, String reason) {
+    private Answer.Cancelled cancel(Predicate<TrackedRequest> meant, Consumer<Cancellation> how) {
         var answer = new Answer.Cancelled(false, "");
         // a read that was sent again can be here twice for a moment
         for (var tracked : requests.values()) {
             if (!meant.test(tracked)) continue;
-            tracked.cancellation().cancel(reason);
+            how.accept(tracked.cancellation());
             answer = new Answer.Cancelled(true, tracked.forwardedTo()); // in this order: see Forwarding
         }
         return answer;

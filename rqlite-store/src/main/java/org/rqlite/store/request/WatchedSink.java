@@ -63,6 +63,11 @@ final class WatchedSink implements ResultSink {
     }
 
     @Override
+    public void stamp(String text) {
+        sink.stamp(text);
+    }
+
+    @Override
     public void digest(String digest) {
         sink.digest(digest);
     }

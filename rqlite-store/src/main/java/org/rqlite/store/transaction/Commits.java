@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.rqlite.api.Changes;
 import org.rqlite.api.CommitUnknownException;
+import org.rqlite.api.ErrorCode;
 import org.rqlite.api.Request;
 import org.rqlite.api.ResultSink;
 import org.rqlite.api.Served;
@@ -48,9 +49,12 @@ record Commits(RaftNode raft, DraftedCall.Parts parts, DraftedCalls drafted) {
         var base = DraftedCall.StartState.of(reservations, parts.drafts());
         if (!base.is(transaction.draftedAt)) {
             var fatal = drafted.run(transaction, List.of(), patience, request.firmTimeout(), _ -> {});
-            if (fatal.isPresent())
-                throw TransactionFailedException.lost(fatal.get().message() + DraftLoop.NOTHING_WRITTEN);
+            // a resumed transaction would only run into the same
+            if (fatal.isPresent() && !transaction.hasEnded()) throw failed("the commit", fatal.get());
         }
+        if (transaction.hasEnded() || transaction.isCancelled())
+            throw TransactionFailedException.lost(
+                    "the transaction has ended before its commit" + DraftLoop.NOTHING_WRITTEN);
         var fence = transaction.draftedAt.orElseThrow();
         // what it has read of a pending commit holds only if the log confirms the fence
         if (!transaction.transcript.writes() && fence == parts.drafts().fence())
@@ -117,10 +121,14 @@ record Commits(RaftNode raft, DraftedCall.Parts parts, DraftedCalls drafted) {
 
     private static Served handOver(Committed committed, ResultSink results) {
         var outcome = Results.of(committed.result());
-        if (outcome.getLast() instanceof StatementResult.Failed failed) {
-            throw new TransactionFailedException("the commit failed: " + failed.message() + DraftLoop.NOTHING_WRITTEN);
-        }
+        if (outcome.getLast() instanceof StatementResult.Failed failed) throw failed("the commit", failed);
         Results.handOver(outcome, false, results);
         return Results.served(committed);
+    }
+
+    /// Ends a transaction for good because of one of its statements.
+    static TransactionFailedException failed(String what, StatementResult.Failed why) {
+        return new TransactionFailedException(
+                ErrorCode.FAILED, why.code(), what + " failed: " + why.message() + DraftLoop.NOTHING_WRITTEN);
     }
 }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
 import org.rqlite.api.Request;
+import org.rqlite.api.Stamp;
 import org.rqlite.api.Statement;
 import org.rqlite.api.Value;
 import org.rqlite.engine.sqlite.SqliteEngine;
@@ -32,15 +33,10 @@ record Steps(SqliteEngine engine, InstantSource clock, LongSupplier logTimeMilli
         for (var text : request.statements()) {
             var writes = kind != Request.Kind.QUERY
                     && engine.statements(List.of(text)).anyMatch(statement -> !statement.readOnly());
-            steps.add(new Step(
-                    text,
-                    kind,
-                    writes,
-                    checks.get(steps.size()),
-                    time,
-                    transaction.seeds.nextLong(),
-                    request.dbTimeout(),
-                    budget));
+            var check = checks.get(steps.size());
+            var stamp = check.stamp().orElseGet(() -> new Stamp(time, transaction.seeds.nextLong()));
+            steps.add(
+                    new Step(text, kind, writes, check, stamp.timeMillis(), stamp.seed(), request.dbTimeout(), budget));
         }
         return steps;
     }

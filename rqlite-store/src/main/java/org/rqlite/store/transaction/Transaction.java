@@ -55,6 +55,7 @@ final class Transaction {
     enum Ending {
         COMMITTED,
         ROLLED_BACK,
+        CANCELLED,
         CONFLICT,
         LOST,
         FAILED,
@@ -71,6 +72,13 @@ final class Transaction {
         nextFence = seeds.nextLong();
     }
 
+    /// Takes back the steps of a call that has failed as a whole (T8).
+    void undo(Transcript.Mark before) {
+        if (transcript.size() == before.size()) return;
+        transcript.backTo(before);
+        draftedAt = OptionalLong.empty(); // the draft still has them, and so is made anew
+    }
+
     /// Begins a call.
     ///
     /// @return false if it has ended or serves another
@@ -84,6 +92,7 @@ final class Transaction {
     ///
     /// @return how the transaction has ended, if it has: then the caller clears up
     synchronized @Nullable Ending leave() {
+        if (isCancelled()) ending = Ending.CANCELLED;
         running = null;
         idleSinceNanos = System.nanoTime();
         return ending;
@@ -102,6 +111,14 @@ final class Transaction {
     /// The call that runs ends it, and knows best how.
     synchronized void endsAs(Ending how) {
         if (ending == null || how == Ending.COMMITTED || how == Ending.UNKNOWN) ending = how;
+    }
+
+    /// Whether an operator has cancelled it, or the call with which it has ended, and has not come too late.
+    synchronized boolean isCancelled() {
+        if (ending == Ending.COMMITTED || ending == Ending.UNKNOWN) return false;
+        return ending == Ending.CANCELLED
+                || listed.cancellation().isByOperator()
+                || (ending != null && running != null && running.isByOperator());
     }
 
     synchronized boolean hasEnded() {

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.rqlite.api.ConsistencyLevel;
 import org.rqlite.api.DatabaseException;
 import org.rqlite.api.Diagnostic;
+import org.rqlite.api.ErrorCode;
 import org.rqlite.api.Halt;
 import org.rqlite.api.NotOpenException;
 import org.rqlite.api.OverloadedException;
@@ -40,8 +41,8 @@ import org.rqlite.store.transaction.Transaction.Ending;
 
 /// The transactions that this node is the home of, within the bounds of T5. Any thread; blocks.
 ///
-/// A call that is refused as a whole has run nothing, and leaves its transaction open, unless it is refused with a
-/// [TransactionFailedException].
+/// A call that fails as a whole has no effect (T8), and leaves its transaction open unless its code says otherwise. The
+/// states are a table in `design/transactions.md`.
 public final class Transactions implements TransactionHome, AutoCloseable {
     static final int OPEN_MAX = 1024;
     static final long TRANSCRIPT_BYTES_MAX = 64 << 20;
@@ -52,6 +53,7 @@ public final class Transactions implements TransactionHome, AutoCloseable {
 
     private final Parts parts;
     private final Map<String, Transaction> open = new ConcurrentHashMap<>();
+    private final CancelledIds cancelled = new CancelledIds();
     private final Semaphore places = new Semaphore(OPEN_MAX);
     private final AtomicLong bytes = new AtomicLong(); // of all transcripts
     private final long bytesMax;
@@ -121,11 +123,14 @@ public final class Transactions implements TransactionHome, AutoCloseable {
                 ? WAIT_NANOS_MAX
                 : request.timeout().toNanos();
         var patience = new Reservations.Patience(System.nanoTime() + waitNanos, cancellation);
-        var transaction = call.action().begins() ? begin(request, call, cancellation) : find(request, call);
+        var named = find(request, call);
+        if (named != null && named.isCancelled()) end(named, Ending.CANCELLED, RequestRegistry.BY_OPERATOR);
         if (call.action() == TransactionCall.Action.ROLLBACK) {
-            if (transaction != null) end(transaction, Ending.ROLLED_BACK, "stopped: the transaction was rolled back");
+            if (named != null) end(named, Ending.ROLLED_BACK, "stopped: the transaction was rolled back");
             return Served.LOCALLY;
         }
+        if (isCancelled(named, call)) throw CancelledIds.fault();
+        var transaction = call.action().begins() ? begin(request, call, cancellation) : named;
         if (transaction == null || !(call.action().begins() || transaction.enter(cancellation))) {
             return notOpen(transaction, request, call, results);
         }
@@ -134,6 +139,13 @@ public final class Transactions implements TransactionHome, AutoCloseable {
                 () -> call.action() == TransactionCall.Action.COMMIT
                         ? commit(transaction, request, patience, results)
                         : run(transaction, request, patience, results));
+    }
+
+    private boolean isCancelled(@Nullable Transaction named, TransactionCall call) {
+        if (named == null) return cancelled.contains(call.id());
+        // the call that still runs may be an earlier commit, whose outcome only the log can tell
+        if (call.action() == TransactionCall.Action.COMMIT && named.silentNanos(System.nanoTime()) == 0) return false;
+        return named.isCancelled();
     }
 
     private Transaction begin(Request request, TransactionCall call, Cancellation cancellation) {
@@ -188,14 +200,8 @@ public final class Transactions implements TransactionHome, AutoCloseable {
     private Served call(Transaction transaction, Supplier<Served> work) {
         try {
             return work.get();
-        } catch (TransactionFailedException e) {
-            var other = e.isLost() ? Ending.LOST : Ending.FAILED;
-            transaction.endsAs(e.isConflict() ? Ending.CONFLICT : other);
-            throw e;
         } catch (DatabaseException e) {
-            if (transaction.calls == 0 || transaction.proposed) transaction.endsAs(Ending.FAILED);
-            if (transaction.calls == 0 || !transaction.hasEnded() || e.mayHaveCommitted()) throw e;
-            throw TransactionFailedException.lost(e.getMessage() + "; run the transaction again");
+            throw settle(transaction, e);
         } catch (RuntimeException | Error e) { // the client is gone, and may have missed results
             transaction.endsAs(transaction.proposed ? Ending.UNKNOWN : Ending.LOST);
             throw e;
@@ -204,6 +210,21 @@ public final class Transactions implements TransactionHome, AutoCloseable {
             var ending = transaction.leave();
             if (ending != null) clear(transaction, ending);
         }
+    }
+
+    /// Ends a transaction if it cannot go on after a fault.
+    ///
+    /// @return what its client is told, whose code says whether it has ended
+    private static DatabaseException settle(Transaction transaction, DatabaseException fault) {
+        var code = fault.code();
+        if (code == ErrorCode.CONFLICT) transaction.endsAs(Ending.CONFLICT);
+        else if (code == ErrorCode.LOST) transaction.endsAs(Ending.LOST);
+        else if (code.endsTransaction() || transaction.calls == 0 || transaction.proposed)
+            transaction.endsAs(Ending.FAILED);
+        if (!transaction.hasEnded() || fault.mayHaveCommitted()) return fault;
+        if (transaction.isCancelled()) return CancelledIds.fault();
+        if (code.endsTransaction() || transaction.calls == 0) return fault;
+        return TransactionFailedException.lost(fault.getMessage() + "; run the transaction again");
     }
 
     private Served run(Transaction transaction, Request request, Reservations.Patience patience, ResultSink results) {
@@ -223,17 +244,24 @@ public final class Transactions implements TransactionHome, AutoCloseable {
             return Served.LOCALLY;
         }
         charge(transaction, size);
+        var before = transaction.transcript.mark();
         try {
             if (bytes.get() > bytesMax)
                 throw OverloadedException.busy(
                         "open transactions take all the memory that this node has for them; try again later");
             runSteps(transaction, request, patience, results);
         } catch (DatabaseException e) {
+            transaction.undo(before);
             charge(transaction, -size);
             throw e;
         }
         transaction.calls++;
-        return transaction.hasEnded() ? Served.LOCALLY : Served.LOCALLY.leavingOpen(transaction.id.text());
+        // If no result tells of a cancellation, the next call must, and for that the client needs the id.
+        var ranAll = transaction.transcript.size() - before.size()
+                == request.statements().size();
+        var over = transaction.hasEnded();
+        if (transaction.isCancelled()) over = !ranAll;
+        return over ? Served.LOCALLY : Served.LOCALLY.leavingOpen(transaction.id.text());
     }
 
     private void charge(Transaction transaction, long size) {
@@ -241,9 +269,14 @@ public final class Transactions implements TransactionHome, AutoCloseable {
         bytes.addAndGet(size);
     }
 
-    private void runSteps(
-            Transaction transaction, Request request, Reservations.Patience patience, ResultSink results) {
+    private void runSteps(Transaction transaction, Request request, Reservations.Patience patience, ResultSink client) {
         var all = steps.of(transaction, request);
+        int level = parts.raft()
+                .applied()
+                .record()
+                .map(ReplicatedRecord::featureLevel)
+                .orElse(0);
+        var results = level < StampedSink.LEVEL ? client : new StampedSink(all, client);
         if (!transaction.drafting && all.stream().noneMatch(Step::writes)) {
             if (!all.isEmpty()) pinned.run(transaction, all, request.dbTimeout(), patience.cancellation(), results);
             return;
@@ -256,7 +289,13 @@ public final class Transactions implements TransactionHome, AutoCloseable {
         var _ = drafted.run(transaction, all, patience, request.firmTimeout(), call -> {
             if (call.fatal().isPresent()) transaction.endsAs(Ending.FAILED);
             reservations.pause(transaction); // a client that reads slowly is silent
-            call.handOver(results);
+            try {
+                call.handOver(results);
+            } catch (DatabaseException e) { // must not hide that the transaction is not to be resumed
+                throw call.fatal()
+                        .<DatabaseException>map(why -> Commits.failed("the transaction", why))
+                        .orElse(e);
+            }
         });
     }
 
@@ -270,6 +309,11 @@ public final class Transactions implements TransactionHome, AutoCloseable {
             Transaction transaction, Request request, Reservations.Patience patience, ResultSink results) {
         if (transaction.transcript.writes() && request.kind() == Request.Kind.QUERY)
             throw new RefusedException(RefusedException.UNAUTHORIZED);
+        var seen = request.call().orElseThrow().number();
+        if (seen != 0 && seen != transaction.calls) { // (T8)
+            throw TransactionFailedException.lost("the commit is for " + seen + " calls, but " + transaction.calls
+                    + " have run; nothing was written, run the transaction again");
+        }
         return commits.commit(transaction, request, patience, results);
     }
 
@@ -278,6 +322,7 @@ public final class Transactions implements TransactionHome, AutoCloseable {
     }
 
     private void clear(Transaction transaction, Ending how) {
+        if (transaction.isCancelled()) cancelled.add(transaction.id.text()); // first, so that it is never unknown
         open.remove(transaction.id.text());
         parts.registry().remove(transaction.listed);
         parts.engine().pins().release(transaction);
@@ -296,14 +341,15 @@ public final class Transactions implements TransactionHome, AutoCloseable {
         var leads = parts.raft().isReadyLeader();
         var idleNanos = parts.config().transactions().idle().toNanos();
         for (var transaction : open.values()) {
-            var cancelled = transaction.listed.cancellation().reason();
+            var reason = transaction.listed.cancellation().reason();
             var silentNanos = transaction.silentNanos(nowNanos);
             // a call that runs finds out by itself, and a first one can then begin elsewhere
             var deposed = !leads && !transaction.readsOnly && silentNanos > 0;
-            if (cancelled.isEmpty() && !deposed && silentNanos < idleNanos) continue;
+            if (reason.isEmpty() && !deposed && silentNanos < idleNanos) continue;
             var _ = Thread.ofVirtual()
                     .name("transaction-end")
-                    .start(() -> end(transaction, Ending.LOST, cancelled.orElse(ENDED)));
+                    .start(() -> end(
+                            transaction, reason.isPresent() ? Ending.CANCELLED : Ending.LOST, reason.orElse(ENDED)));
         }
     }
 
