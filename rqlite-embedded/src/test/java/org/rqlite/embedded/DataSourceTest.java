@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -93,6 +94,53 @@ class DataSourceTest {
             insert.execute();
         }
         assertThat(Sql.column(connection, VALUES)).containsExactly("half ?");
+    }
+
+    @Test
+    void rowsThatWereReadInPartKeepTheirChanceWhenTheTransactionIsResumed() throws SQLException {
+        connection.setAutoCommit(false);
+        Sql.column(connection, "SELECT random()");
+        statement.setFetchSize(10);
+        try (var rows = statement.executeQuery(MANY_ROWS.replace("SELECT i,", "SELECT random(),"))) {
+            assertThat(rows.next()).isTrue();
+        }
+
+        statement.execute("UPDATE t SET a = 'new'");
+        connection.commit();
+
+        assertThat(Sql.column(node, VALUES)).containsExactly("new");
+    }
+
+    @Test
+    void whatAnOperatorHasCancelledIsNotResumed() throws Exception {
+        connection.setAutoCommit(false);
+        statement.execute("UPDATE t SET a = 'new'");
+        var running = node.httpUrl().orElseThrow().resolve("/db/running");
+        try (var list = running.toURL().openStream()) {
+            var id = new String(list.readAllBytes(), StandardCharsets.UTF_8)
+                    .replaceFirst("(?s).*\"id\":\"([^\"]+).*", "$1");
+            var cancel =
+                    (HttpURLConnection) running.resolve("running/" + id).toURL().openConnection();
+            cancel.setRequestMethod("DELETE");
+            assertThat(cancel.getResponseCode()).isEqualTo(202);
+        }
+
+        Sql.fails("57014", () -> statement.execute(VALUES));
+
+        Sql.fails("25P02", connection::commit);
+        assertThat(Sql.column(node, VALUES)).containsExactly("old");
+    }
+
+    @Test
+    void aDraftThatNeedsTooMuchMemoryIsNeitherRepeatedNorResumed() throws SQLException {
+        var greedy = Sql.NUMBERS + "INSERT INTO t(a) SELECT i FROM n LIMIT 60 RETURNING zeroblob(1000000)";
+
+        Sql.fails("57014", () -> statement.execute(greedy)); // further tries would end in 08006
+        connection.setAutoCommit(false);
+        Sql.fails("53200", () -> statement.execute(greedy)); // resumptions would end in 40001
+
+        Sql.fails("25P02", connection::commit);
+        assertThat(Sql.column(node, VALUES)).containsExactly("old");
     }
 
     @Test

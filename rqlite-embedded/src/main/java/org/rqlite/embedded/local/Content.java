@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.rqlite.api.Bytes;
 import org.rqlite.api.Exact;
 import org.rqlite.api.Parameter;
+import org.rqlite.api.Stamp;
 import org.rqlite.api.Statement;
 import org.rqlite.api.TransactionCall;
 import org.rqlite.api.Value;
@@ -35,7 +36,11 @@ record Content(List<Statement> statements, Exact exact) {
         var checks = new ArrayList<TransactionCall.Check>(steps.size());
         for (var step : steps) {
             statements.add(statement(step.sql()));
-            checks.add(new TransactionCall.Check(step.sql().needsRowid(), step.rowsMax(), step.expected()));
+            checks.add(new TransactionCall.Check(
+                    step.sql().needsRowid(),
+                    step.rowsMax(),
+                    step.before().digest(),
+                    Stamp.parse(step.before().stamp())));
         }
         var checked = new TransactionCall(call.action(), call.id(), call.number(), checks);
         return new Content(statements, new Exact(lastInsertId, 0, false, Optional.of(checked)));

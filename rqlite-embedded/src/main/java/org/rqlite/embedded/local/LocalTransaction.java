@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import org.rqlite.api.DatabaseException;
+import org.rqlite.api.ErrorCode;
 import org.rqlite.api.IdempotencyKey;
 import org.rqlite.api.TransactionCall;
 import org.rqlite.api.TransactionCall.Action;
@@ -14,6 +15,7 @@ import org.rqlite.jdbc.transport.Exchange;
 import org.rqlite.jdbc.transport.Limits;
 import org.rqlite.jdbc.transport.LostException;
 import org.rqlite.jdbc.transport.NodeTransaction;
+import org.rqlite.jdbc.transport.Receipt;
 import org.rqlite.jdbc.transport.Reply;
 import org.rqlite.jdbc.transport.Result;
 import org.rqlite.jdbc.transport.Step;
@@ -27,13 +29,16 @@ final class LocalTransaction implements NodeTransaction {
     private final Function<Duration, Limits> limitsOf;
     private final Mode mode;
     private final long lastInsertId;
+    private final String resumes;
     private String id = ""; // while a node may hold it
     private int calls;
     private State state = State.READY;
-    private List<String> digests = List.of();
+    private List<Receipt> receipts = List.of();
+    private String name = "";
 
     /// @param limitsOf a call with a timeout
-    LocalTransaction(Client client, Function<Duration, Limits> limitsOf, Mode mode, long lastInsertId) {
+    LocalTransaction(Client client, Function<Duration, Limits> limitsOf, Mode mode, long lastInsertId, String resumes) {
+        this.resumes = resumes;
         this.client = client;
         this.limitsOf = limitsOf;
         this.mode = mode;
@@ -51,8 +56,13 @@ final class LocalTransaction implements NodeTransaction {
     }
 
     @Override
-    public List<String> digests() {
-        return digests;
+    public List<Receipt> receipts() {
+        return receipts;
+    }
+
+    @Override
+    public String name() {
+        return name;
     }
 
     @Override
@@ -60,7 +70,7 @@ final class LocalTransaction implements NodeTransaction {
         if (calls == 0) return OptionalLong.empty();
         state = State.BROKEN;
         var limits = limitsOf.apply(Duration.ZERO).withoutQueryTimeout();
-        var content = ending(id, Action.COMMIT);
+        var content = ending(id, Action.COMMIT, calls);
         var reply = new Tries(client, limits, Tries.Effect.COMMIT)
                 .run(key -> client.attempt(content, true, key, limits).run())
                 .replies()
@@ -81,7 +91,7 @@ final class LocalTransaction implements NodeTransaction {
     /// Any thread.
     private void end(String open, Action action) {
         if (open.isEmpty()) return;
-        var content = ending(open, action);
+        var content = ending(open, action, 0);
         var interrupted = Thread.interrupted(); // a rollback usually follows an interrupt
         try {
             var limits = new Limits(() -> false, Duration.ZERO, RELEASE_MAX);
@@ -93,8 +103,8 @@ final class LocalTransaction implements NodeTransaction {
         }
     }
 
-    private static Content ending(String open, Action action) {
-        return Content.of(List.of(), new TransactionCall(action, open, 0, List.of()), 0);
+    private static Content ending(String open, Action action, int seen) {
+        return Content.of(List.of(), new TransactionCall(action, open, seen, List.of()), 0);
     }
 
     /// The first call is tried until a leader takes it; a later one is made once.
@@ -131,14 +141,17 @@ final class LocalTransaction implements NodeTransaction {
                 case IMMEDIATE -> Action.BEGIN_IMMEDIATE;
                 case READ -> Action.BEGIN_READ;
             };
-            var call = new TransactionCall(calls == 0 ? action : Action.RUN, id, calls + 1, List.of());
+            var call = new TransactionCall(
+                    calls == 0 ? action : Action.RUN, calls == 0 ? resumes : id, calls + 1, List.of());
             var attempt = client.attempt(Content.of(steps, call, calls == 0 ? lastInsertId : 0), true, key, limits);
             state = State.BROKEN;
             try {
                 return streamed ? StreamedRows.begin(client, attempt, limits, this) : results(attempt.run());
             } catch (DatabaseException e) {
                 refused(e);
-                if (!e.code().endsTransaction() && !e.mayHaveCommitted()) state = State.READY;
+                // a node below feature level 5 keeps the writes of a call whose results were too large
+                var mayRemain = e.code() == ErrorCode.TOO_LARGE && mode != Mode.READ;
+                if (!e.code().endsTransaction() && !e.mayHaveCommitted() && !mayRemain) state = State.READY;
                 throw e;
             }
         }
@@ -152,10 +165,16 @@ final class LocalTransaction implements NodeTransaction {
         }
 
         @Override
+        public void begun(String stamp) {
+            receipts = List.of(new Receipt(stamp, ""));
+        }
+
+        @Override
         public void read(Attempt.Answer answer) {
             id = answer.served().transaction();
+            if (!id.isEmpty()) name = id;
             calls++;
-            digests = answer.replies().stream().map(Reply::digest).toList();
+            receipts = answer.replies().stream().map(Reply::receipt).toList();
             state = id.isEmpty() ? State.ENDED : State.READY;
         }
 
@@ -168,6 +187,7 @@ final class LocalTransaction implements NodeTransaction {
         @Override
         public void refused(DatabaseException fault) {
             if (fault.code().endsTransaction()) id = "";
+            if (fault.code().general() == ErrorCode.FAILED) state = State.ENDED;
         }
 
         @Override

@@ -52,8 +52,8 @@ final class LocalTransport implements Transport {
     }
 
     @Override
-    public NodeTransaction transaction(NodeTransaction.Mode mode, long lastInsertId) {
-        return new LocalTransaction(client, this::limits, mode, lastInsertId);
+    public NodeTransaction transaction(NodeTransaction.Mode mode, long lastInsertId, String resumes) {
+        return new LocalTransaction(client, this::limits, mode, lastInsertId, resumes);
     }
 
     @Override

@@ -12,6 +12,7 @@ import org.rqlite.api.Changes;
 import org.rqlite.api.ResultSink;
 import org.rqlite.api.Row;
 import org.rqlite.jdbc.transport.Column;
+import org.rqlite.jdbc.transport.Receipt;
 import org.rqlite.jdbc.transport.Reply;
 
 /// Gathers the results of one request as the driver's values.
@@ -27,9 +28,10 @@ final class Replies implements ResultSink {
     private long bytes;
     private Changes changes = Changes.NONE;
     private String digest = "";
+    private String stamp = "";
 
     /// Rows that are handed over before their statement has ended.
-    record Piece(List<Column> columns, List<@Nullable Object[]> rows) {}
+    record Piece(String stamp, List<Column> columns, List<@Nullable Object[]> rows) {}
 
     /// Keeps all rows.
     Replies() {
@@ -81,7 +83,7 @@ final class Replies implements ResultSink {
         }
         rows.add(values);
         if (bytes < pieceBytes) return;
-        overflow.accept(new Piece(columns, rows));
+        overflow.accept(new Piece(stamp, columns, rows));
         rows = new ArrayList<>();
         bytes = 0;
     }
@@ -97,6 +99,11 @@ final class Replies implements ResultSink {
     }
 
     @Override
+    public void stamp(String text) {
+        stamp = text;
+    }
+
+    @Override
     public void digest(String given) {
         digest = given;
     }
@@ -107,7 +114,8 @@ final class Replies implements ResultSink {
     }
 
     private void end(OptionalLong rowsAffected, Optional<String> failure, int code) {
-        all.add(new Reply(columns, rows, rowsAffected, changes.rowid(), failure, code, digest));
+        all.add(new Reply(columns, rows, rowsAffected, changes.rowid(), failure, code, new Receipt(stamp, digest)));
+        stamp = "";
         columns = List.of();
         rows = List.of();
         changes = Changes.NONE;

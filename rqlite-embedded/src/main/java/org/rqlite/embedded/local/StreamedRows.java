@@ -47,6 +47,9 @@ final class StreamedRows implements Rows {
         /// The whole answer has come, and no row has been handed out.
         List<Result> results(Attempt.Answer answer) throws SQLException;
 
+        /// The first rows have come.
+        default void begun(String stamp) {}
+
         /// The last row has been handed out.
         default void read(Attempt.Answer answer) {}
 
@@ -72,6 +75,7 @@ final class StreamedRows implements Rows {
         var _ = Thread.ofVirtual().name("rqlite-rows").start(stream::produce);
         var first = stream.take();
         if (first.isEmpty()) return ending.results(stream.answer());
+        ending.begun(first.get().stamp());
         stream.rows = first.get().rows().iterator();
         return List.of(new Result.Done(first.get().columns(), stream, 0, OptionalLong.empty()));
     }

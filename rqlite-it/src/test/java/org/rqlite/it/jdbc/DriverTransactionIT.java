@@ -84,7 +84,7 @@ class DriverTransactionIT {
         connection.commit();
         assertThat(column(other, VALUES)).containsExactly("old", "new");
         assertThat(proxy.transactionRequests())
-                .containsExactly(DEFERRED, "POST /db/tx/ID?call=2", "POST /db/tx/ID/commit");
+                .containsExactly(DEFERRED, "POST /db/tx/ID?call=2", "POST /db/tx/ID/commit?calls=2");
         assertThat(column(connection, "SELECT last_insert_rowid()")).containsExactly("2");
     }
 
@@ -254,6 +254,26 @@ class DriverTransactionIT {
 
         assertThat(column(other, VALUES)).containsExactly("old12", "kept");
         assertThat(proxy.dropped()).isOne();
+    }
+
+    @Test
+    void resumingKeepsTimeAndChanceAlsoOfRowsThatWereReadInPart() throws SQLException {
+        try (var statement = connection.createStatement()) {
+            statement.setFetchSize(10);
+            assertThat(statement
+                            .executeQuery(MANY_ROWS.replace("x, a,", "random(),"))
+                            .next())
+                    .isTrue();
+        }
+        run(connection, "UPDATE t SET a = random() || unixepoch('subsec')");
+        var seen = column(connection, VALUES);
+        proxy.dropAnswer("SELECT 7", () -> {});
+
+        column(connection, "SELECT 7");
+        connection.commit();
+
+        assertThat(beginnings()).hasSize(3);
+        assertThat(column(other, VALUES)).isEqualTo(seen);
     }
 
     @Test

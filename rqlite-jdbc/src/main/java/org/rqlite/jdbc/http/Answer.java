@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.rqlite.jdbc.json.JsonReader;
 import org.rqlite.jdbc.json.MalformedJsonException;
 import org.rqlite.jdbc.transport.Column;
+import org.rqlite.jdbc.transport.Receipt;
 import org.rqlite.jdbc.transport.Reply;
 
 /// Reads what `/db/statements` or `/db/tx` answers, as it comes: results with their rows, then the rest.
@@ -45,6 +46,7 @@ final class Answer {
         private @Nullable String failure;
         private int failureCode;
         private String digest = "";
+        private String stamp = "";
 
         private void readUpToRows() throws IOException {
             while (!inRows && json.hasMember()) {
@@ -54,6 +56,7 @@ final class Answer {
                     case "rowid" -> rowid = OptionalLong.of(json.integer());
                     case "error" -> failure = json.string();
                     case "sqlite_code" -> failureCode = (int) json.integer();
+                    case "stamp" -> stamp = json.string();
                     case "digest" -> digest = json.string();
                     case "rows" -> {
                         json.beginArray();
@@ -76,7 +79,7 @@ final class Answer {
 
         /// The whole of it, once its rows have been read.
         Reply with(List<@Nullable Object[]> rows) {
-            return new Reply(columns, rows, rowsAffected, rowid, failure(), failureCode, digest);
+            return new Reply(columns, rows, rowsAffected, rowid, failure(), failureCode, receipt());
         }
 
         List<Column> columns() {
@@ -91,9 +94,8 @@ final class Answer {
             return Optional.ofNullable(failure);
         }
 
-        /// Empty unless the result is part of a transaction.
-        String digest() {
-            return digest;
+        Receipt receipt() {
+            return new Receipt(stamp, digest);
         }
 
         /// SQLite's extended code of the failure.

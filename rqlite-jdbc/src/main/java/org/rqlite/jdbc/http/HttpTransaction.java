@@ -16,6 +16,7 @@ import org.rqlite.jdbc.transport.Exchange;
 import org.rqlite.jdbc.transport.Failures;
 import org.rqlite.jdbc.transport.Limits;
 import org.rqlite.jdbc.transport.NodeTransaction;
+import org.rqlite.jdbc.transport.Receipt;
 import org.rqlite.jdbc.transport.Step;
 
 /// One transaction at `/db/tx`.
@@ -32,7 +33,8 @@ final class HttpTransaction implements NodeTransaction {
     private @Nullable Address asked; // last
     private int calls;
     private State state = State.READY;
-    private List<String> digests = List.of();
+    private List<Receipt> receipts = List.of();
+    private String name = "";
 
     /// What the first call says.
     ///
@@ -57,8 +59,13 @@ final class HttpTransaction implements NodeTransaction {
     }
 
     @Override
-    public List<String> digests() {
-        return digests;
+    public List<Receipt> receipts() {
+        return receipts;
+    }
+
+    @Override
+    public String name() {
+        return name;
     }
 
     boolean hasBegun() {
@@ -88,19 +95,28 @@ final class HttpTransaction implements NodeTransaction {
                 + beginning.parameters();
     }
 
+    /// Notes the beginning of streamed rows.
+    void streaming(Receipt begun) {
+        receipts = List.of(begun);
+    }
+
     /// Notes the end of an answer.
-    void answered(Answer answer, List<String> told) throws IOException {
+    void answered(Answer answer, List<Receipt> told) throws IOException {
         if (!answer.transaction().matches("[0-9A-Za-z]{0,200}")) throw new MalformedJsonException("a transaction");
         id = answer.transaction();
+        if (!id.isEmpty()) name = id;
         calls++;
-        digests = told;
+        receipts = told;
         state = id.isEmpty() ? State.ENDED : State.READY;
     }
 
     /// Notes that a call has failed as a whole.
     void refused(Refusal refusal) {
+        // a node below feature level 5 keeps the writes of a call whose results were too large
+        var mayRemain = refusal.code().equals("too_large") && !onlyReads();
         if (refusal.endsTransaction()) id = "";
-        else if (refusal.status() != 200 && refusal.didNothing()) state = State.READY;
+        if (refusal.code().equals("failed")) state = State.ENDED;
+        else if (refusal.status() != 200 && refusal.didNothing() && !mayRemain) state = State.READY;
     }
 
     @Override
@@ -119,7 +135,7 @@ final class HttpTransaction implements NodeTransaction {
         private final Tries tries;
         private @Nullable String key;
         private @Nullable SQLException failure;
-        private final String target = "POST " + PATH + "/" + id + "/commit";
+        private final String target = "POST " + PATH + "/" + id + "/commit?calls=" + calls;
 
         Commit(Limits ends) {
             this.ends = ends;

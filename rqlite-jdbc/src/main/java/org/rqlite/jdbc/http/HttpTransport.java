@@ -105,8 +105,12 @@ public final class HttpTransport implements Transport {
     }
 
     @Override
-    public NodeTransaction transaction(NodeTransaction.Mode mode, long lastInsertId) {
-        return new HttpTransaction(client, this::limits, new HttpTransaction.Beginning(mode, lastInsertId, parameters));
+    public NodeTransaction transaction(NodeTransaction.Mode mode, long lastInsertId, String resumes) {
+        return new HttpTransaction(
+                client,
+                this::limits,
+                new HttpTransaction.Beginning(
+                        mode, lastInsertId, parameters + (resumes.isEmpty() ? "" : "&resumes=" + resumes)));
     }
 
     @Override

@@ -17,6 +17,7 @@ import org.rqlite.jdbc.transport.Exchange;
 import org.rqlite.jdbc.transport.Failures;
 import org.rqlite.jdbc.transport.Limits;
 import org.rqlite.jdbc.transport.LostException;
+import org.rqlite.jdbc.transport.Receipt;
 import org.rqlite.jdbc.transport.Result;
 import org.rqlite.jdbc.transport.Rows;
 import org.rqlite.jdbc.transport.Step;
@@ -85,24 +86,25 @@ final class TransactionExchange implements Exchange {
             var answer = client.answer(link, link.send(target, headers, body, vigil));
             var streams = streamed && !answer.response().isWithin(StatementsExchange.SMALL_BYTES_MAX);
             var results = new ArrayList<Result>();
-            var digests = new ArrayList<String>();
+            var receipts = new ArrayList<Receipt>();
             for (var next = answer.next(); next.isPresent(); next = answer.next()) {
                 if (results.size() == steps.size()) throw new MalformedJsonException("fewer results");
                 var item = next.get();
                 var rows = new ArrayList<@Nullable Object[]>();
                 for (var row = item.row(); row != null; row = item.row()) {
                     if (streams) {
+                        transaction.streaming(item.receipt());
                         var arriving = new Arriving(link, answer, item, row);
                         return List.of(new Result.Done(item.columns(), arriving, 0, OptionalLong.empty()));
                     }
                     rows.add(row);
                 }
                 results.add(item.with(rows).result(steps, limits));
-                digests.add(item.digest());
+                receipts.add(item.receipt());
             }
             var failed = !results.isEmpty() && results.get(results.size() - 1) instanceof Result.Failed;
             if (!failed && results.size() < steps.size()) throw new MalformedJsonException("more results");
-            transaction.answered(answer, digests);
+            transaction.answered(answer, receipts);
             client.links().release(link);
             return results;
         } catch (Refusal e) {
@@ -124,7 +126,9 @@ final class TransactionExchange implements Exchange {
                 StatementsExchange.open(json.raw(comma), step.sql());
                 if (step.sql().needsRowid()) json.raw(",\"rowid\":true");
                 if (step.rowsMax() != 0) json.raw(",\"max_rows\":").integer(step.rowsMax());
-                if (!step.expected().isEmpty()) json.raw(",\"expect\":").string(step.expected());
+                var before = step.before();
+                if (!before.digest().isEmpty()) json.raw(",\"expect\":").string(before.digest());
+                if (!before.stamp().isEmpty()) json.raw(",\"stamp\":").string(before.stamp());
                 json.raw("}");
                 comma = ",";
             }
@@ -163,11 +167,12 @@ final class TransactionExchange implements Exchange {
                 row = item.row();
                 if (row != null) return row;
                 answer.finish();
-                transaction.answered(answer, List.of(item.digest()));
+                transaction.answered(answer, List.of(item.receipt()));
             } catch (IOException e) {
                 var wasClosed = link.get() == null;
                 close();
                 if (wasClosed) return null; // the end of the rows, as Rows has it
+                if (e instanceof Refusal refusal) transaction.refused(refusal);
                 throw failed(from.node(), e);
             }
             if (link.compareAndSet(from, null)) client.links().release(from);

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.rqlite.jdbc.transaction.Transaction;
 import org.rqlite.jdbc.transport.Call;
 import org.rqlite.jdbc.transport.Exchange;
+import org.rqlite.jdbc.transport.Failures;
 import org.rqlite.jdbc.transport.NodeTransaction.Mode;
 import org.rqlite.jdbc.transport.Result;
 import org.rqlite.jdbc.transport.Sql;
@@ -26,6 +27,7 @@ final class Session {
     private int savepointsSent; // the others wait for a write, before which there is nothing to undo
     private int savepointNumber;
     private @Nullable Transaction transaction; // from its first statement on
+    private @Nullable SQLException failedCommit; // until the application shows that it has moved on (J9)
     private boolean nextIsImmediate;
     private long lastInsertId;
     private volatile boolean changedSchema;
@@ -39,6 +41,7 @@ final class Session {
 
     /// @param started is told each exchange before it runs, so that it can be cancelled
     List<Result> send(Call call, Consumer<Exchange> started) throws SQLException {
+        if (call.mode() != Call.Mode.DESCRIBE) failedCommit = null;
         var reads = readOnly || call.mode() != Call.Mode.READ_WRITE;
         var beforeWrites = transaction == null && reads && isolation == Connection.TRANSACTION_READ_COMMITTED;
         if (autoCommit || beforeWrites || call.mode() == Call.Mode.DESCRIBE) return sendAlone(call, started);
@@ -97,11 +100,20 @@ final class Session {
 
     void commit() throws SQLException {
         checkUsable();
+        if (failedCommit != null) throw again(failedCommit);
         try {
             if (transaction != null) lastInsertId = transaction.commit().orElse(lastInsertId);
+        } catch (SQLException e) {
+            failedCommit = e;
+            throw e;
         } finally {
             forget();
         }
+    }
+
+    private static SQLException again(SQLException first) {
+        if ("08007".equals(first.getSQLState())) return Failures.unknown("the last commit had no answer", first);
+        return Transaction.endedBy(first);
     }
 
     void rollback() throws SQLException {
@@ -111,6 +123,7 @@ final class Session {
 
     /// Rolls back whatever is open.
     void abandon() {
+        failedCommit = null;
         if (transaction != null) transaction.rollback();
         forget();
     }
@@ -174,6 +187,7 @@ final class Session {
     }
 
     void autoCommit(boolean value) throws SQLException {
+        if (value) failedCommit = null; // this is how frameworks clear up after a commit, whatever came of it
         if (value && !autoCommit) commit();
         autoCommit = value;
     }

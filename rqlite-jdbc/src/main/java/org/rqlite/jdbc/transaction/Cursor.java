@@ -78,7 +78,7 @@ final class Cursor implements Rows {
         } finally {
             if (ended) {
                 source.close();
-                transaction.cursorEnded(this);
+                transaction.cursorEnded(this, failure);
             }
         }
     }
@@ -105,7 +105,7 @@ final class Cursor implements Rows {
     ///
     /// @return the statement that has run
     Step repeat(NodeTransaction node, Caller other) throws SQLException {
-        var limited = new Step(step.sql(), seen.count(), "");
+        var limited = new Step(step.sql(), seen.count(), step.before());
         try (var rest = again(node, other, limited)) {
             if (rest.next() != null) throw Transaction.conflict();
         }
@@ -116,7 +116,7 @@ final class Cursor implements Rows {
         var result = by.send(node, List.of(query), true).get(0);
         if (result instanceof Result.Failed failed) {
             // without a digest it was only stopped
-            throw node.digests().get(0).isEmpty() ? failed.error() : Transaction.conflict();
+            throw node.receipts().get(0).digest().isEmpty() ? failed.error() : Transaction.conflict();
         }
         var done = (Result.Done) result;
         if (done.columns().equals(first.columns()) && seen.skip(done.rows())) return done.rows();

@@ -15,6 +15,7 @@ import org.rqlite.jdbc.transport.LostException;
 import org.rqlite.jdbc.transport.NodeTransaction;
 import org.rqlite.jdbc.transport.NodeTransaction.Mode;
 import org.rqlite.jdbc.transport.NodeTransaction.State;
+import org.rqlite.jdbc.transport.Receipt;
 import org.rqlite.jdbc.transport.Result;
 import org.rqlite.jdbc.transport.Step;
 import org.rqlite.jdbc.transport.Transport;
@@ -35,6 +36,7 @@ public final class Transaction {
     private @Nullable Cursor cursor; // whose rows are still arriving
     private @Nullable Cursor unfinished; // was read in part, and comes after the transcript
     private @Nullable SQLException failure; // that has ended the transaction
+    private String lastName = ""; // by which a node knows whether an operator has cancelled it
     private boolean writes; // a statement that may write was sent
 
     /// Something to do in a transaction that has run the transcript.
@@ -74,44 +76,52 @@ public final class Transaction {
         // the node gathers the rows of a transaction that has its turn to write, and others wait meanwhile
         var streamed = call.streamed() && !writes && mode != Mode.IMMEDIATE;
         var steps = new ArrayList<Step>(call.statements().size());
-        for (var sql : call.statements()) steps.add(new Step(sql, call.rowsMax(), ""));
+        for (var sql : call.statements()) steps.add(new Step(sql, call.rowsMax(), Receipt.NONE));
         return resuming(caller, null, at -> {
             var results = caller.send(at, steps, streamed);
             var last = results.get(results.size() - 1);
             if (at.state() == State.BROKEN && last instanceof Result.Done done) {
-                var rows = new Cursor(this, caller, steps.get(0), done);
+                var begun = new Step(
+                        steps.get(0).sql(), call.rowsMax(), at.receipts().get(0));
+                var rows = new Cursor(this, caller, begun, done);
                 cursor = rows;
                 return List.of(new Result.Done(done.columns(), rows, 0, OptionalLong.empty()));
             }
-            note(steps, at.digests());
+            note(steps, at.receipts());
             if (at.state() == State.ENDED && last instanceof Result.Failed failed) failure = failed.error();
             return results;
         });
     }
 
-    private void note(List<Step> steps, List<String> digests) {
-        for (var i = 0; i < digests.size(); i++) {
-            if (!digests.get(i).isEmpty()) transcript.add(steps.get(i), digests.get(i));
+    private void note(List<Step> steps, List<Receipt> receipts) {
+        for (var i = 0; i < receipts.size(); i++) {
+            if (!receipts.get(i).digest().isEmpty()) transcript.add(steps.get(i), receipts.get(i));
         }
     }
 
     /// Moves streamed rows out of the way, and throws if the transaction has ended by an error.
     public void settle() throws SQLException {
         if (cursor != null) cursor.finish();
-        if (failure == null) return;
-        var message = "the transaction has ended and has written nothing; call rollback(): " + failure.getMessage();
-        if (failure instanceof SQLTransactionRollbackException) throw rolledBack(message, failure);
-        throw new SQLNonTransientException(message, "25P02", failure);
+        if (failure != null) throw endedBy(failure);
     }
 
-    void cursorEnded(Cursor ended) {
+    /// The error for going on with a transaction that a failure has ended.
+    public static SQLException endedBy(SQLException failure) {
+        var message = "the transaction has ended and has written nothing; call rollback(): " + failure.getMessage();
+        if (failure instanceof SQLTransactionRollbackException) return rolledBack(message, failure);
+        return new SQLNonTransientException(message, "25P02", failure);
+    }
+
+    /// @param error with which its rows have ended, if any
+    void cursorEnded(Cursor ended, @Nullable SQLException error) {
         cursor = null;
         var at = node;
+        if (at != null && at.state() == State.ENDED && error != null) failure = error;
         if (at != null
                 && at.state() != State.BROKEN
                 && ended.isComplete()
-                && !at.digests().get(0).isEmpty()) {
-            note(List.of(ended.step()), at.digests());
+                && !at.receipts().get(0).digest().isEmpty()) {
+            note(List.of(ended.step()), at.receipts());
         } else {
             drop();
             if (ended.hasSeenRows()) unfinished = ended;
@@ -145,6 +155,7 @@ public final class Transaction {
             } catch (SQLTransactionRollbackException e) {
                 throw fail(e);
             } catch (SQLException e) {
+                if (node != null && node.state() == State.ENDED) throw fail(e);
                 if (node != null && node.state() != State.READY) drop();
                 throw e;
             }
@@ -160,13 +171,15 @@ public final class Transaction {
                             + " MB that can be resumed; run it again",
                     null);
         }
-        var fresh = transport.transaction(mode, lastInsertId);
+        var fresh = transport.transaction(mode, lastInsertId, lastName);
         try {
             replay(fresh, caller);
             node = fresh;
             return fresh;
+        } catch (SQLException e) {
+            throw fresh.state() == State.ENDED && !(e instanceof LostException) ? fail(e) : e;
         } finally {
-            if (node == null) fresh.release(false);
+            if (node == null) release(fresh);
         }
     }
 
@@ -180,7 +193,7 @@ public final class Transaction {
         if (unfinished == null) return;
         var step = unfinished.repeat(fresh, caller);
         checkReady(fresh);
-        note(List.of(step), fresh.digests());
+        note(List.of(step), fresh.receipts());
         unfinished = null;
     }
 
@@ -189,8 +202,13 @@ public final class Transaction {
     }
 
     private void drop() {
-        if (node != null) node.release(false);
+        if (node != null) release(node);
         node = null;
+    }
+
+    private void release(NodeTransaction given) {
+        if (!given.name().isEmpty()) lastName = given.name();
+        given.release(false);
     }
 
     SQLException fail(SQLException cause) {

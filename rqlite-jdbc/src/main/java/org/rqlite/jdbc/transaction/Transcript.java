@@ -3,9 +3,10 @@ package org.rqlite.jdbc.transaction;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.rqlite.jdbc.transport.Receipt;
 import org.rqlite.jdbc.transport.Step;
 
-/// The statements of a transaction so far, each with the digest of its result (J6).
+/// The statements of a transaction so far, each with its receipt (J6).
 final class Transcript {
     static final long BYTES_MAX = 64 << 20;
 
@@ -18,7 +19,7 @@ final class Transcript {
     private long lastPieceBytes;
 
     /// Adds a statement. Beyond [#BYTES_MAX] it forgets all of them.
-    void add(Step step, String digest) {
+    void add(Step step, Receipt receipt) {
         var size = bytes(step);
         bytes += size;
         if (!isComplete()) {
@@ -29,7 +30,7 @@ final class Transcript {
             pieces.add(new ArrayList<>());
             lastPieceBytes = 0;
         }
-        pieces.get(pieces.size() - 1).add(new Step(step.sql(), step.rowsMax(), digest));
+        pieces.get(pieces.size() - 1).add(new Step(step.sql(), step.rowsMax(), receipt));
         lastPieceBytes += size;
     }
 

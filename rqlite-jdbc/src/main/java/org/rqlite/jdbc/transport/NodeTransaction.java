@@ -25,7 +25,7 @@ public interface NodeTransaction {
     enum State {
         /// It takes another call. A call that has failed as a whole is no part of it.
         READY,
-        /// The node has ended it with the last result.
+        /// The node has ended it with the last answer. If that was an error, it must not be resumed.
         ENDED,
         /// The answer to a call has not been read to its end. It can only be rolled back.
         BROKEN
@@ -41,10 +41,13 @@ public interface NodeTransaction {
     /// Where it stands.
     State state();
 
-    /// The digest of each result of the last complete answer; empty for one that is no part of the transaction.
-    List<String> digests();
+    /// One for each result of the last answer. That of streamed rows gets its digest after the last row.
+    List<Receipt> receipts();
 
-    /// Commits once, however often the request has to be sent.
+    /// What the node has called it, also after its end; empty before the first answer.
+    String name();
+
+    /// Commits the calls whose answers were read: once, however often the request has to be sent.
     ///
     /// @return the rowid of the last row that it has inserted, if any
     /// @throws SQLException with the SQLState `08007` if the outcome stays unknown; otherwise nothing was written

@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 /// @param rowsAffected empty if the node has not told it
 /// @param failure the node's text
 /// @param failureCode SQLite's extended code
-/// @param digest empty unless the result is part of a transaction
 public record Reply(
         List<Column> columns,
         List<@Nullable Object[]> rows,
@@ -24,7 +23,7 @@ public record Reply(
         OptionalLong rowid,
         Optional<String> failure,
         int failureCode,
-        String digest) {
+        Receipt receipt) {
     /// Which try of a call the replies come from.
     public enum Source {
         /// This try, and no earlier one can have written.
@@ -58,7 +57,7 @@ public record Reply(
     /// The result of one of the steps of a transaction's call. Rows that no digest covers are not shown.
     public Result result(List<Step> steps, Limits limits) {
         var showsRows = failure.isPresent()
-                && !digest.isEmpty()
+                && !receipt.digest().isEmpty()
                 && steps.size() == 1
                 && SqlKind.of(steps.get(0).sql().text()).onlyReads();
         return result(showsRows, limits);

@@ -12,7 +12,8 @@ public interface Transport extends AutoCloseable {
     /// Prepares a transaction; nothing is sent yet.
     ///
     /// @param lastInsertId what `last_insert_rowid()` starts with
-    NodeTransaction transaction(NodeTransaction.Mode mode, long lastInsertId);
+    /// @param resumes the name of the one whose place it takes; empty for none
+    NodeTransaction transaction(NodeTransaction.Mode mode, long lastInsertId, String resumes);
 
     /// Tells the changes of one node for as long as it serves them.
     ///
