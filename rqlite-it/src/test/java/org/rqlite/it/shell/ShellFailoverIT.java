@@ -20,6 +20,7 @@ import org.rqlite.it.cluster.ClusterSpec;
 import org.rqlite.it.cluster.ReadLevel;
 import org.rqlite.it.cluster.TestCluster;
 import org.rqlite.it.jdbc.LossyProxy;
+import org.rqlite.it.jdbc.Operator;
 import org.rqlite.testkit.Eventually;
 
 /// The shell while nodes fail, and at nodes that have only rqlite's API.
@@ -123,6 +124,25 @@ class ShellFailoverIT {
 
             assertThat(proxy.dropped()).isEqualTo(5);
             assertThat(shell.ok("SELECT a FROM t")).isEqualTo("a\n1\n2\n3\n4\n5\n");
+        }
+    }
+
+    @Test
+    void aTransactionIsResumedWithItsChanceUnlessAnOperatorHasCancelledIt() throws IOException {
+        try (var node = new TestNode(folder.resolve("data")).start();
+                var proxy = new LossyProxy(node)) {
+            var shell = Rqlite.at(folder, proxy.address());
+            node.execute("CREATE TABLE t (a)");
+            var script = "BEGIN; INSERT INTO t VALUES (random()) RETURNING a; DELETE FROM t WHERE 0; COMMIT";
+
+            proxy.dropAnswer("WHERE 0", () -> {});
+            var seen = shell.ok(script);
+            proxy.dropAnswer("WHERE 0", () -> Operator.cancelAll(node));
+            var cancelled = shell.run(script);
+
+            assertThat(cancelled.err()).contains("cancelled by an operator");
+            assertThat(proxy.dropped()).isEqualTo(2);
+            assertThat(shell.ok("SELECT a FROM t")).isEqualTo(seen);
         }
     }
 

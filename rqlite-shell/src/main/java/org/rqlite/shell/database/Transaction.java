@@ -17,7 +17,7 @@ import org.rqlite.shell.value.Value;
 
 /// A transaction of `/db/tx`, from `BEGIN` to its end.
 ///
-/// It keeps each statement with the digest of its result. If the node loses the transaction, because the user has
+/// It keeps each statement with its stamp and its digest. If the node loses the transaction, because the user has
 /// paused or the leader has changed, they run again in a new one and must have the same results. The node's limit for
 /// the statements of a transaction bounds that list.
 final class Transaction {
@@ -31,6 +31,7 @@ final class Transaction {
     private final long firstInsertId;
     private final List<String> transcript = new ArrayList<>();
     private String path = ""; // empty while no node has it
+    private String resumes = ""; // the parameter by which a node knows whether an operator has cancelled it
     private int call;
     private boolean aborted;
 
@@ -84,7 +85,9 @@ final class Transaction {
             call++;
             for (int i = 0; i < answer.results().size(); i++) {
                 var digest = answer.results().get(i).member("digest");
-                if (!digest.isNull()) transcript.add(sent.get(i) + ",\"expect\":" + Json.write(digest) + "}");
+                var stamp = answer.results().get(i).member("stamp");
+                var stamped = stamp.isNull() ? "" : ",\"stamp\":" + Json.write(stamp);
+                if (!digest.isNull()) transcript.add(sent.get(i) + stamped + ",\"expect\":" + Json.write(digest) + "}");
             }
             return answer;
         } catch (ShellException e) {
@@ -109,7 +112,8 @@ final class Transaction {
     Answer commit() {
         if (aborted) throw new ShellException("the transaction was rolled back earlier, and nothing was committed");
         try {
-            var answer = Answer.read(send(() -> Request.post(Request.Kind.WRITE, path + "/commit", "")), NO_ROWS);
+            var answer = Answer.read(
+                    send(() -> Request.post(Request.Kind.WRITE, path + "/commit?calls=" + (call - 1), "")), NO_ROWS);
             path = "";
             return answer.successful();
         } catch (ShellException e) {
@@ -143,13 +147,16 @@ final class Transaction {
 
     private void resume() {
         var body = "{\"last_insert_id\":" + firstInsertId + ",\"statements\":[" + String.join(",", transcript) + "]}";
-        var response = client.send(Request.post(Request.Kind.CALL, "db/tx?mode=" + mode, body));
+        var response = client.send(Request.post(Request.Kind.CALL, "db/tx?mode=" + mode + resumes, body));
         if (response.code().equals("lost") || response.code().equals("unavailable"))
             throw new ShellException(Failure.UNREACHABLE, response.refusal().text());
         var answer = Answer.read(response, NO_ROWS);
         var whole = answer.whole();
-        if (whole.member("open").isTrue())
-            path = "db/tx/" + Request.encoded(whole.member("tx").text());
+        if (whole.member("open").isTrue()) {
+            var id = Request.encoded(whole.member("tx").text());
+            path = "db/tx/" + id;
+            resumes = "&resumes=" + id;
+        }
         call = 2;
         if (path.isEmpty()
                 || answer.results().size() != transcript.size()
