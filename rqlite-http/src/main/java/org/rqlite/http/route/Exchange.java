@@ -39,6 +39,7 @@ import org.rqlite.security.Credentials;
 final class Exchange {
     private static final Header CLOSE = HeaderValues.CONNECTION_CLOSE;
     private static final HeaderName KEY = HeaderNames.create("Idempotency-Key");
+    private static final int KEY_VALUES_MAX = 16; // that are looked at (I10)
     private static final int PIECE_SIZE = 64 * 1024;
     private static final int HELD_SIZE = 1024 * 1024; // an answer of at most this size is all or nothing
 
@@ -132,16 +133,21 @@ final class Exchange {
         return Caller.CURRENT.orElse(Credentials.ANONYMOUS) instanceof Credentials given ? given.username() : "";
     }
 
-    /// The header `Idempotency-Key`.
-    ///
-    /// @throws RequestFault if it is malformed
+    /// The first value of the header `Idempotency-Key` that is a key. A gateway may have added others.
     Optional<IdempotencyKey> key() {
         if (!request.headers().contains(KEY)) return Optional.empty();
+        for (var value : request.headers().get(KEY).values().split(",", KEY_VALUES_MAX)) {
+            var key = key(value.strip());
+            if (key.isPresent()) return key;
+        }
+        return Optional.empty();
+    }
+
+    private Optional<IdempotencyKey> key(String value) {
         try {
-            return Optional.of(
-                    IdempotencyKey.parse(user(), request.headers().get(KEY).values()));
-        } catch (IllegalArgumentException e) {
-            throw new RequestFault(String.valueOf(e.getMessage()));
+            return Optional.of(IdempotencyKey.parse(user(), value));
+        } catch (IllegalArgumentException _) { // such as a UUID; rqlite ignores the header, so clients send anything
+            return Optional.empty();
         }
     }
 

@@ -78,8 +78,9 @@ final class RunningEndpoint {
 
     /// The same for the request of this client that has the same key.
     void cancelOwn(Exchange exchange) {
-        var key =
-                exchange.key().orElseThrow(() -> new RequestFault("give the Idempotency-Key of the request to cancel"));
+        var key = exchange.key()
+                .orElseThrow(() ->
+                        new RequestFault("give the Idempotency-Key of the request to cancel, as NAME.NUMBER.SINCE"));
         try {
             if (!services.get().running().cancel(key, exchange.parameters().timeout()))
                 throw new RequestFault(404, "no request with this key is running on this node");

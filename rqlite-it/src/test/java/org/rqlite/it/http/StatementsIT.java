@@ -25,6 +25,7 @@ import org.rqlite.testkit.Eventually;
 /// `/db/statements` and `Idempotency-Key` as a client sees them. In bodies and answers `^` stands for a double quote.
 class StatementsIT {
     private static final String ROUTE = "/db/statements";
+    private static final String UUID = "8e03978e-40d5-43e8-bc93-6894a57f9324";
     private static final String ENDLESS =
             "WITH RECURSIVE r(x) AS (VALUES(1) UNION ALL SELECT x + 1 FROM r) SELECT max(x) FROM r";
     private static final HttpClient CLIENT =
@@ -209,11 +210,52 @@ class StatementsIT {
         assertThat(post(cluster.follower(), route, body.formatted(1), name + ".4.0"))
                 .contains("has expired")
                 .startsWith(route.contains("queue") ? "200" : "409");
-        for (var malformed : List.of(name, name + ".0.0", name + ".6.-1", "~" + name + ".6.0", name + ".6.0.0")) {
-            assertThat(post(cluster.leader(), route, body.formatted(1), malformed))
-                    .startsWith("400 an Idempotency-Key must be");
-        }
         assertThat(run("SELECT count(*) FROM t")).contains("^rows^:[[1]]");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            /db/statements         | {^statements^:[{^sql^:^INSERT INTO t(b) VALUES(%d)^}]}
+            /db/execute            | [^INSERT INTO t(b) VALUES(%d)^]
+            /db/request            | [^INSERT INTO t(b) VALUES(%d)^,^SELECT 7^]
+            /db/load               | INSERT INTO t(b) VALUES(%d)
+            /db/execute?queue&wait | [^INSERT INTO t(b) VALUES(%d)^]
+            """)
+    void aValueThatIsNoKeyIsIgnoredOnEachRoute(String route, String body) {
+        var values = List.of(
+                UUID,
+                '"' + UUID + '"',
+                UUID + "\n" + UUID,
+                " ",
+                "\"",
+                ",",
+                "x".repeat(4000) + ".1.0",
+                "x.0.0",
+                "x.6.-1",
+                "~x.6.0",
+                "x.6.0.0",
+                "x.99999999999999999999.0");
+
+        for (var value : values) {
+            assertThat(List.of(
+                            post(cluster.leader(), route, body.formatted(1), value),
+                            post(cluster.follower(), route, body.formatted(1), value),
+                            post(cluster.follower(), route, body.formatted(2), value)))
+                    .as(value)
+                    .allSatisfy(answer -> assertThat(answer).startsWith("200").doesNotContain("error", "repeated"));
+        }
+
+        assertThat(run("SELECT count(*) FROM t")).contains("^rows^:[[" + 3 * values.size() + "]]");
+    }
+
+    @Test
+    void r1AKeyCountsBesideTheValueOfAGateway() {
+        var insert = body("INSERT INTO t(b) VALUES(1)");
+        post(cluster.leader(), ROUTE, insert, "beside.1.0");
+
+        for (var values : List.of(UUID + "\nbeside.1.0", "beside.1.0\n" + UUID, UUID + ", \"beside.1.0\"")) {
+            assertThat(post(cluster.follower(), ROUTE, insert, values)).contains("^repeated^:true");
+        }
     }
 
     @ParameterizedTest
@@ -264,7 +306,7 @@ class StatementsIT {
                         URI.create("http://127.0.0.1:" + node.address().getPort() + target))
                 .timeout(Duration.ofMinutes(1))
                 .method(method, HttpRequest.BodyPublishers.ofString(body.replace('^', '"')));
-        if (!key.isEmpty()) request.header("Idempotency-Key", key);
+        key.lines().forEach(value -> request.header("Idempotency-Key", value));
         return CLIENT.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString())
                 .thenApply(answer -> answer.statusCode() + " " + answer.body().replace('"', '^'));
     }
