@@ -103,6 +103,11 @@ record Commits(RaftNode raft, DraftedCall.Parts parts, DraftedCalls drafted) {
     /// Answers the commit of a transaction that is not open here. An empty commit under its key finds the outcome, or
     /// else bars the original for good: no state has its fence.
     Served find(Request request, long randomFence, ResultSink results) {
+        // The bar would take a slot from a writer (R1). Not "lost": the user may have had the permission before.
+        if (request.kind() == Request.Kind.QUERY) {
+            throw new CommitUnknownException("the transaction is not open, and it needs the permission execute to find"
+                    + " out whether an earlier commit has succeeded");
+        }
         var key = request.key()
                 .orElseThrow(
                         () -> new CommitUnknownException(

@@ -167,7 +167,7 @@ public final class Transactions implements TransactionHome, AutoCloseable {
             throw OverloadedException.busy(
                     OPEN_MAX + " transactions are open on this node; see /db/running, and try again later");
         var transaction = new Transaction(
-                TransactionId.of(parts.self(), readsOnly, random),
+                TransactionId.of(parts.self(), readsOnly || request.kind() == Request.Kind.QUERY, random),
                 request,
                 parts.registry().add(request),
                 new SplittableRandom(random.nextLong()));
