@@ -30,6 +30,7 @@ class FrozenFolderIT {
                 "format-4/one-killed",
                 "format-4/transactions",
                 "format-4/changes",
+                "format-4/failed-statements",
             })
     void foldersOfEarlierBuildsOpenWhole(String name) {
         try (var cluster = FrozenCluster.thaw(name)) {

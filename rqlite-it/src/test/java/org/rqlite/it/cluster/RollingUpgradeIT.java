@@ -4,9 +4,12 @@ package org.rqlite.it.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.http.HttpRequest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -18,6 +21,7 @@ import org.rqlite.testkit.Tier;
 /// Three nodes of an earlier build get this one, one after the other, while clients write and read through all of them.
 class RollingUpgradeIT {
     private static final int CLIENTS = 8;
+    private static final Duration WAIT = Duration.ofSeconds(60);
     private static final String EXACT = "{\"statements\":[{\"sql\":\"CREATE TABLE IF NOT EXISTS exact(a)\"}]}";
 
     @TempDir
@@ -52,6 +56,7 @@ class RollingUpgradeIT {
                         assertThat(client.told("POST /db/statements", EXACT))
                                 .startsWith("503")
                                 .contains("until all nodes");
+                        checkUuidIsIgnored(client);
                     }
                     if (node.number() == 1 && commit.equals("c8c3c4a")) {
                         // the others do not know the entry, so it must not be proposed
@@ -63,11 +68,86 @@ class RollingUpgradeIT {
                 workload.end();
             }
             Eventually.passes(
-                    Duration.ofSeconds(60),
+                    WAIT,
                     () -> assertThat(cluster.node(1).client().told("POST /db/statements", EXACT))
                             .startsWith("200"));
             var _ = cluster.checkSameEverywhere();
             cluster.checkVerified();
         }
+    }
+
+    private static void checkUuidIsIgnored(SqlClient client) {
+        var write = client.request("/db/execute")
+                .header("Idempotency-Key", "8e03978e-40d5-43e8-bc93-6894a57f9324")
+                .POST(HttpRequest.BodyPublishers.ofString("[\"CREATE TABLE keyed(a)\"]"));
+        assertThat(client.ask(write.build()).orElseThrow().statusCode()).isEqualTo(200);
+    }
+
+    @Tag("full")
+    @Test
+    void s5NodesOfLevel4AreReplacedOneByOneUnderTransactions() throws IOException {
+        var earlier =
+                Distribution.earlier("141bf38", scratch.resolve("earlier")).launcher();
+        var seed = Long.getLong("rqlite.seed", System.nanoTime());
+        try (var cluster = TestCluster.create(ClusterSpec.of(3).withFrequentSnapshots())) {
+            cluster.nodes().forEach(node -> node.launcher(earlier));
+            cluster.nodes().forEach(TestNode::launch);
+            cluster.awaitReady();
+            var first = cluster.node(1);
+            assertThat(first.log()).contains("commit 141bf38");
+            first.execute("CREATE TABLE typed(a INT) STRICT");
+            try (var workload = Workload.start(cluster, CLIENTS / 2, CLIENTS / 2, seed, "-Drqlite.seed=" + seed)) {
+                awaitCommits(workload);
+                for (var node : cluster.nodes()) {
+                    Eventually.passes(
+                            WAIT, () -> assertThat(rowsLeftByAFailure(first)).isOne());
+                    node.terminate();
+                    node.launcher(TestNode.launcher());
+                    cluster.restart(node);
+                    for (var leader : List.of(cluster.node(3), node)) { // each build leads the other
+                        handOver(cluster, leader);
+                        awaitCommits(workload);
+                    }
+                    workload.checkEpoch(node + " upgraded");
+                }
+                Eventually.passes(
+                        WAIT, () -> assertThat(rowsLeftByAFailure(first)).isZero());
+                awaitCommits(workload);
+                workload.checkEpoch("level raised");
+                workload.end();
+                System.out.printf("RollingUpgradeIT: seed=%d transactions=%s%n", seed, workload.transactions());
+            }
+            var _ = cluster.checkSameEverywhere();
+            cluster.checkVerified();
+        }
+    }
+
+    private static void handOver(TestCluster cluster, TestNode successor) {
+        Eventually.passes(WAIT, () -> {
+            if (!cluster.leader().equals(successor)) {
+                var _ = successor.client().send("/leader?wait", "{\"id\":\"" + successor.id() + "\"}");
+            }
+            assertThat(cluster.leader()).isEqualTo(successor);
+        });
+    }
+
+    private static void awaitCommits(Workload workload) {
+        long before = workload.transactions().getOrDefault("transfers", 0L);
+        Eventually.passes(
+                WAIT,
+                () -> assertThat(workload.transactions().getOrDefault("transfers", 0L))
+                        .isGreaterThan(before + 10));
+    }
+
+    /// Below level 5 the first row stays, and must do so on nodes of both builds.
+    private static long rowsLeftByAFailure(TestNode node) {
+        var count = "\"SELECT count(*) FROM typed\"";
+        var body = "[" + count + ",\"INSERT INTO typed VALUES(1), ('x')\"," + count + "]";
+        var counts = Json.parse(node.client().send("/db/request", body).body()).at("results").list().stream()
+                .flatMap(result -> result.at("values").list().stream())
+                .map(row -> row.list().getFirst().number())
+                .toList();
+        assertThat(counts).hasSize(2);
+        return counts.getLast() - counts.getFirst();
     }
 }
