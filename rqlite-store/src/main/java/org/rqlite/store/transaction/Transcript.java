@@ -18,6 +18,7 @@ final class Transcript {
     private final long firstInsertId;
     private int pinned; // so many of the first lines ran on a pin
     private long pinnedBytes;
+    private boolean pinnedFailure; // a pin hands over the rows before an error, and a draft does not
     private boolean writes;
     private boolean logsRowLimits;
 
@@ -38,7 +39,7 @@ final class Transcript {
 
     /// Whether the reads of the pin are better rechecked on a pin.
     boolean isHeavy() {
-        return pinnedBytes > HEAVY_BYTES;
+        return pinnedBytes > HEAVY_BYTES || pinnedFailure;
     }
 
     boolean writes() {
@@ -72,6 +73,7 @@ final class Transcript {
         if (!onPin) return;
         pinned = size();
         pinnedBytes += result.size();
+        pinnedFailure |= result.failure() != null;
     }
 
     /// How far a transcript had come.
