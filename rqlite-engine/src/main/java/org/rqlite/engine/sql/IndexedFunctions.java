@@ -24,6 +24,11 @@ final class IndexedFunctions {
             "acos", "acosh", "asin", "asinh", "atan", "atan2", "atanh", "atn2", "cos", "cosh", "cot", "coth", "exp",
             "ln", "log", "log10", "log2", "pow", "power", "sin", "sinh", "tan", "tanh");
 
+    // after one of these words, LIKE was the name of a column
+    private static final Set<String> AFTER_A_NAME = Set.of(
+            "and", "as", "asc", "between", "collate", "desc", "else", "end", "escape", "glob", "in", "is", "isnull",
+            "not", "notnull", "or", "then", "when");
+
     // an operand follows each of these words, so LIKE is the name of a column there
     private static final Set<String> BEFORE_OPERAND =
             Set.of("and", "between", "case", "collate", "else", "escape", "from", "is", "or", "then", "when", "where");
@@ -36,6 +41,7 @@ final class IndexedFunctions {
     private boolean zone;
     private boolean mathematics;
     private boolean like;
+    private boolean doubtfulLike;
 
     private IndexedFunctions(String sql, List<Token> tokens) {
         this.sql = sql;
@@ -80,6 +86,11 @@ final class IndexedFunctions {
         return like;
     }
 
+    /// The same, and also where the word may be the name of a column, as in `a LIKE -1`.
+    boolean mayBeLike() {
+        return like || doubtfulLike;
+    }
+
     private void look() {
         if (is(0, "CREATE") && (is(1, "INDEX") || (is(1, "UNIQUE") && is(2, "INDEX")))) {
             lookWithin(0, tokens.size(), true);
@@ -103,6 +114,7 @@ final class IndexedFunctions {
         for (var i = from; i + 1 < to; i++) {
             inExpressions |= tokens.get(i).kind() == Kind.OPEN;
             like |= indexed && inExpressions && isLike(i);
+            doubtfulLike |= indexed && inExpressions && is(i, "LIKE") && mayFollowOperand(i);
             if (tokens.get(i + 1).kind() != Kind.OPEN) continue;
             mathematics |= indexed && isOneOf(MATHEMATICS, i);
             if (!isOneOf(TIME_FUNCTIONS, i)) continue;
@@ -120,7 +132,11 @@ final class IndexedFunctions {
     private boolean isLike(int at) {
         var next = tokens.get(at + 1);
         if (next.kind() == Kind.OPEN) return isOneOf(Set.of("like"), at);
-        if (!is(at, "LIKE") || next.kind() == Kind.CLOSE || next.isSign(',')) return false;
+        if (!is(at, "LIKE") || next.kind() == Kind.SIGN || next.kind() == Kind.CLOSE) return false;
+        return next.kind() != Kind.WORD || !isOneOf(AFTER_A_NAME, at + 1);
+    }
+
+    private boolean mayFollowOperand(int at) {
         var before = at - (is(at - 1, "NOT") ? 2 : 1);
         var kind = tokens.get(before).kind();
         if (kind == Kind.WORD) return !isOneOf(BEFORE_OPERAND, before);

@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// Reads the parts of schema statements that SQLite's pragmas do not tell.
@@ -13,6 +14,7 @@ public final class SchemaText {
     /// How the names of the temporary tables, triggers and functions of capture begin.
     public static final String CAPTURE_PREFIX = "rqlite$capture";
 
+    private static final Pattern CAPITALS = Pattern.compile("[A-Z]+"); // SQLite folds no others
     private static final Set<String> VALUE_WORDS =
             Set.of("NULL", "TRUE", "FALSE", "CURRENT_TIME", "CURRENT_DATE", "CURRENT_TIMESTAMP");
 
@@ -69,7 +71,8 @@ public final class SchemaText {
 
     /// The name in a valid `SAVEPOINT`, `RELEASE` or `ROLLBACK TO`, in lower case.
     public static String savepoint(String sql) {
-        return tokens(sql).getLast().name().toLowerCase(Locale.ROOT);
+        return CAPITALS.matcher(tokens(sql).getLast().name())
+                .replaceAll(found -> found.group().toLowerCase(Locale.ROOT));
     }
 
     /// The names that follow a keyword, such as `REFERENCES` or `USING`, in lower case.

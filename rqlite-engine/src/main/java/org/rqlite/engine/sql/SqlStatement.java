@@ -74,6 +74,8 @@ public record SqlStatement(
         INDEXES_TIME_ZONE,
         /// Puts the result of `LIKE` there, which depends on a setting.
         INDEXES_LIKE,
+        /// May do so; from feature level 5 on this is what counts.
+        MAY_INDEX_LIKE,
         /// Puts numbers there whose last digits depend on the C library.
         INDEXES_MATHEMATICS
     }

@@ -122,6 +122,7 @@ public final class StatementGate {
                     ENLARGES,
                     SKIPS_ROWS,
                     INDEXES_LIKE,
+                    MAY_INDEX_LIKE,
                     NAMES_LOCAL_TABLE,
                     NAMES_CAPTURE,
                     DISTURBS_CAPTURE,

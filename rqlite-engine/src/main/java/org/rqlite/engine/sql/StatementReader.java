@@ -49,10 +49,11 @@ final class StatementReader {
         if (indexedTime.zone()) features.add(Feature.INDEXES_TIME_ZONE);
         if (indexedTime.mathematics()) features.add(Feature.INDEXES_MATHEMATICS);
         if (indexedTime.like()) features.add(Feature.INDEXES_LIKE);
+        if (indexedTime.mayBeLike()) features.add(Feature.MAY_INDEX_LIKE);
         var targets = new TargetReader(tokens);
         var definesColumns =
                 schema && (is(1, "TABLE") || is(2, "TABLE")) && tokens.stream().noneMatch(token -> token.is("SELECT"));
-        if (targets.enlarges() || (!definesColumns && targets.repeats())) features.add(Feature.ENLARGES);
+        if (targets.enlarges() || targets.repeats(definesColumns)) features.add(Feature.ENLARGES);
         if (verb.changesRows() && targets.skipsRows()) features.add(Feature.SKIPS_ROWS);
         var simple = verb.changesRows() && !features.contains(Feature.ENLARGES);
         var returning = verb.changesRows() && returning();

@@ -49,20 +49,26 @@ final class TargetReader {
     }
 
     /// Whether a column or a parameter is used so often that the copies of its value matter.
-    boolean repeats() {
+    ///
+    /// @param definesColumns whether the statement defines a table, whose expressions are in inner parentheses
+    boolean repeats(boolean definesColumns) {
         if (tokens.size() <= 2 * USES_MAX) return false;
         var uses = new HashMap<String, Integer>();
+        var depth = 0;
         var readsColumns = false; // not in the rows that an INSERT lists
         for (var i = 0; i + 1 < tokens.size(); i++) {
             var token = tokens.get(i);
             readsColumns |= token.is("SELECT") || token.is("SET") || token.is("WHERE") || token.is("RETURNING");
+            if (token.kind() == Kind.OPEN) depth++;
+            if (token.kind() == Kind.CLOSE) depth--;
+            if (definesColumns) readsColumns = depth > 1;
             var counts = switch (token.kind()) {
                 case PARAMETER -> token.end() - token.start() > 1;
                 case WORD, QUOTED_NAME ->
                     readsColumns
                             && !is(i + 1, Kind.OPEN)
                             && !tokens.get(i + 1).isSign('.')
-                            && !KEYWORDS.contains(name(i));
+                            && (token.kind() != Kind.WORD || !KEYWORDS.contains(name(i)));
                 default -> token.isSign('*') && tokens.get(i + 1).isSign(',');
             };
             if (counts && uses.merge(name(i), 1, Integer::sum) > USES_MAX) return true;
@@ -76,6 +82,7 @@ final class TargetReader {
         var skips = false;
         for (var i = 1; i < tokens.size(); i++) {
             several |= tokens.get(i).isSign(',') && is(i - 1, Kind.CLOSE) && is(i + 1, Kind.OPEN);
+            several |= is(i, "UNION");
             skips |= is(i, "IGNORE") || is(i, "CONFLICT");
         }
         return several && skips;

@@ -13,7 +13,6 @@ import org.rqlite.engine.sql.Verb;
 /// Kept here, since SQLite's own depend on how requests were grouped; SQLite's rowid is kept equal to
 /// this one, for an insert that makes no row leaves it alone. Apply thread only.
 final class Counters {
-    static final String TABLE = "rqlite_counters";
 
     private static final String CREATE = "CREATE TEMP TABLE rqlite_counters(id INTEGER PRIMARY KEY)";
     private static final String READ = "SELECT last_insert_rowid()";
@@ -32,6 +31,7 @@ final class Counters {
     private boolean lastHeard; // the last statement of a client was an insert, and a row was heard of
     private long inserted; // the rowid of the last one
     private boolean visible; // to the SQL of the request that runs
+    private boolean setting; // a statement of this class runs
     private boolean requestInserted; // that request has moved the last rowid
     private int tableRows; // at most so many are in the table
 
@@ -92,6 +92,15 @@ final class Counters {
         var result = work.get();
         if (connection.changes() != before) execute(SET_REPEATEDLY, new Object[] {read(), before});
         return result;
+    }
+
+    boolean areVisible() {
+        return visible;
+    }
+
+    /// Whether the rows that change now are those by which the counters are set.
+    boolean isSetting() {
+        return setting;
     }
 
     /// Hears of a row that was inserted, by whatever.
@@ -182,7 +191,12 @@ final class Counters {
 
     private void execute(String sql, Object[] values) {
         var statement = statements.take(sql);
-        statement.execute(values);
+        setting = true;
+        try {
+            statement.execute(values);
+        } finally {
+            setting = false;
+        }
         statements.give(sql, statement);
     }
 }

@@ -23,6 +23,10 @@ final class LikeSetting {
     private static final Failed INDEXES_LIKE = new Failed(
             ResultCodes.ERROR,
             "LIKE is not supported in an index or generated column: it depends on a setting; use GLOB or instr()");
+    private static final Failed SETTING_IS_ON = new Failed(
+            ResultCodes.ERROR,
+            "LIKE is not supported in an index or generated column while case_sensitive_like is on: use GLOB,"
+                    + " or switch the setting off in an earlier request");
     private static final Failed CHANGES_LIKE = new Failed(
             ResultCodes.ERROR,
             "PRAGMA case_sensitive_like is not supported while an index or generated column uses LIKE: drop that in an earlier request");
@@ -34,12 +38,12 @@ final class LikeSetting {
 
     LikeSetting(Writer writer, boolean on) {
         this.writer = writer;
-        leftAlone = isReplaced() || (!on && writer.schema().indexesLike());
+        leftAlone = isReplaced() || (!on && isIndexed());
     }
 
     /// Whether the setting can be on.
     boolean isPossible() {
-        return !isReplaced() && !writer.schema().indexesLike();
+        return !isReplaced() && !isIndexed();
     }
 
     /// Whether it is on. The pragma cannot be queried.
@@ -61,7 +65,7 @@ final class LikeSetting {
 
     /// Whether the connection could not read the schema again.
     boolean hidesSchema() {
-        return writer.settings().caseSensitiveLike() && writer.schema().indexesLike();
+        return writer.settings().caseSensitiveLike() && isIndexed();
     }
 
     /// Puts the setting into force before the first request; the level is not known when a connection is
@@ -81,7 +85,13 @@ final class LikeSetting {
         var allowsIndexes = writer.level() >= ALLOWS_INDEXES;
         if (statement.features().contains(Feature.INDEXES_LIKE) && (allowsIndexes ? isReplaced() : leftAlone))
             return Optional.of(INDEXES_LIKE);
-        indexed = (allowsIndexes && indexed) || writer.schema().indexesLike();
+        if (allowsIndexes && redefined && statement.features().contains(Feature.MAY_INDEX_LIKE)) {
+            writer.connection()
+                    .prepare(statement.text())
+                    .close(); // SQLite refuses it itself, unless the word is a name
+            return Optional.of(SETTING_IS_ON);
+        }
+        indexed = (allowsIndexes && indexed) || isIndexed();
         if (!isPragma(statement)) return Optional.empty();
         if (writer.level() >= PROTECTS_INDEXES && isReplaced()) return Optional.of(ActiveExtensions.REPLACES_LIKE);
         if (isRedundant(statement)) return Optional.empty();
@@ -98,6 +108,12 @@ final class LikeSetting {
             scratch.run(statement.text());
             return !isOn(scratch);
         }
+    }
+
+    private boolean isIndexed() {
+        return writer.level() >= ALLOWS_INDEXES
+                ? writer.schema().mayIndexLike()
+                : writer.schema().indexesLike();
     }
 
     private boolean isReplaced() {

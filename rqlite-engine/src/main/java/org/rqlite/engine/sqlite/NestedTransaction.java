@@ -16,6 +16,8 @@ final class NestedTransaction {
     private static final Optional<StatementResult> DONE = Optional.of(StatementRunner.EMPTY);
 
     private final Writer writer;
+    // no client can guess it, and so hide it behind a savepoint of the same name
+    private final String ownName = "rqlite_draft_" + Integer.toHexString(System.identityHashCode(this));
     private final List<String> savepoints = new ArrayList<>(); // the client's, the outermost first
     private boolean open;
     private boolean begunBySavepoint;
@@ -29,17 +31,17 @@ final class NestedTransaction {
     }
 
     void begin() {
-        writer.run("SAVEPOINT rqlite$draft");
+        writer.run("SAVEPOINT " + ownName);
         open = true;
     }
 
     void commit() {
-        if (open) writer.run("RELEASE rqlite$draft");
+        if (open) writer.run("RELEASE " + ownName);
         forget();
     }
 
     void rollBack() {
-        if (open) writer.run("ROLLBACK TO rqlite$draft");
+        if (open) writer.run("ROLLBACK TO " + ownName);
         commit();
     }
 

@@ -23,6 +23,7 @@ final class SchemaFacts {
     static final Set<String> COUNTER_FUNCTIONS = Set.of("last_insert_rowid", "changes");
 
     static final String SHADOW_SUFFIX = "_(config|content|data|docsize|idx|node|parent|rowid|segdir|segments|stat)\\b";
+    private static final Pattern FTS3 = Pattern.compile("(?i)fts[34]");
     private static final int SCRIPTS_MAX = 10_000;
 
     private final StatementCache statements;
@@ -43,6 +44,8 @@ final class SchemaFacts {
     private boolean enlarging;
     private boolean pages;
     private boolean indexedLike;
+    private boolean doubtfulLike;
+    private boolean fts3;
     private Set<String> indexedTimeFunctions = Set.of();
     private Map<String, TimedTable> timedTables = Map.of();
 
@@ -146,6 +149,18 @@ final class SchemaFacts {
         return enlarging;
     }
 
+    /// Whether an index or a generated column may use `LIKE`; this misses no form of the operator.
+    boolean mayIndexLike() {
+        refresh();
+        return doubtfulLike;
+    }
+
+    /// Whether a table may be one of FTS3 or FTS4.
+    boolean hasFts3() {
+        refresh();
+        return fts3;
+    }
+
     /// Whether the planner has statistics.
     boolean hasStatistics() {
         refresh();
@@ -181,6 +196,7 @@ final class SchemaFacts {
         sequences = false;
         pages = false;
         indexedLike = false;
+        doubtfulLike = false;
         var indexed = new HashSet<String>();
         var calls = new HashMap<String, Set<String>>();
         var sql = "SELECT sql, type = 'trigger', tbl_name FROM main.sqlite_schema WHERE sql IS NOT NULL";
@@ -201,6 +217,8 @@ final class SchemaFacts {
             statements.give(sql, statement);
         }
         readTemporary();
+        fts3 = virtualTables.stream()
+                .anyMatch(table -> FTS3.matcher(table.definition()).find());
         readShadowNames();
         indexedTimeFunctions = Set.copyOf(indexed);
         var tables = new HashMap<String, TimedTable>();
@@ -266,6 +284,7 @@ final class SchemaFacts {
             if (statement.features().contains(SqlStatement.Feature.NAMES_LOCAL_TABLE))
                 localNames.addAll(LocalNames.in(text));
             enlarging |= statement.features().contains(SqlStatement.Feature.ENLARGES);
+            doubtfulLike |= statement.features().contains(SqlStatement.Feature.MAY_INDEX_LIKE);
             indexedLike |= statement.features().contains(SqlStatement.Feature.INDEXES_LIKE);
             counters |= statement.calls().stream().anyMatch(COUNTER_FUNCTIONS::contains);
             indexed.addAll(statement.indexedTimeFunctions());

@@ -24,7 +24,8 @@ record Sequences(Writer writer) {
         return tables.size() < before;
     }
 
-    private Set<String> exhausted() {
+    /// The tables that have no numbers left.
+    Set<String> exhausted() {
         var tables = new HashSet<String>();
         try {
             var query = writer.statements().take(EXHAUSTED);

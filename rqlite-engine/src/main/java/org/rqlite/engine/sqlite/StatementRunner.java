@@ -99,13 +99,21 @@ final class StatementRunner {
         var imitated = drafting.imitate(statement);
         if (imitated.isPresent()) return imitated.get();
         var rowidBefore = writer.counters().lastInsertId();
-        var guards = mode.guarded() && statement.verb().changesRows();
+        var guards = statement.verb().changesRows() && (mode.guarded() || pendingTermsMayShow());
         var result = guards ? guarded(statement, values, mode) : unguarded(statement, values, mode);
         if (!writer.undoesFailures()
                 || !statement.verb().changesRows()
                 || writer.refusal().isEmpty()) return result;
         writer.counters().restore(rowidBefore, 0); // after the highest rowid, SQLite may have chosen one at random
         return writer.refusal().get();
+    }
+
+    /// Whether a full-text table must write its pending terms before the counters are set, and not within
+    /// the statement. FTS5 moves only `changes()`; FTS3 and FTS4 also move the rowid that the client is told.
+    private boolean pendingTermsMayShow() {
+        return writer.undoesFailures()
+                && writer.schema().virtualTables()
+                && (writer.counters().areVisible() || writer.schema().hasFts3());
     }
 
     private StatementResult unguarded(SqlStatement statement, @Nullable Object[] values, Mode mode) {
@@ -196,6 +204,7 @@ final class StatementRunner {
             writer.refuse(Writer.HIGHEST_ROWID); // gives the group up; the run of the request alone decides
             return true;
         }
+        if (!writer.undoesFailures() && !sequences.exhausted().isEmpty()) return true; // as those entries ran (S5)
         return (exhausted || writer.refusal().isPresent()) && sequences.diskHasRoom();
     }
 

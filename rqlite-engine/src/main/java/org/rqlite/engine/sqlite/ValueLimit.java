@@ -15,9 +15,10 @@ import org.rqlite.engine.sql.Verb;
 final class ValueLimit {
     private static final int TEXTS_MAX = 256;
     private static final int TEXT_LENGTH_MAX = 16 << 10;
+    // a number, or a part of a value that is counted as the argument
     private static final Pattern SMALL_RESULT = Pattern.compile(
             "(abs|avg|count|date|datetime|glob|instr|julianday|length|like|octet_length|random|round|sum|time|total"
-                    + "|typeof|unixepoch)\\(.*");
+                    + "|typeof|unixepoch|->>?|jsonb?_extract|json_type|json_valid|unhex)\\(.*");
 
     private final Map<String, Integer> counts = new HashMap<>(); // of the values that a text holds
     private long schemaVersion = -1;

@@ -82,7 +82,7 @@ final class Writer implements AutoCloseable {
     }
 
     private void changed(boolean inserted, String table, long rowid) {
-        if (undoesFailures() && table.equals(Counters.TABLE)) return;
+        if (undoesFailures() && counters.isSetting()) return;
         if (rowid == Long.MAX_VALUE) refusal = Optional.of(HIGHEST_ROWID);
         indexedTimes.changed(table, rowid);
         if (inserted) counters.inserted(rowid);

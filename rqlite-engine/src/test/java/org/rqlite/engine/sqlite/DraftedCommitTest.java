@@ -79,6 +79,15 @@ class DraftedCommitTest {
     }
 
     @Test
+    void aStatementJournalDoesNotMoveTheLastRowid() {
+        db.execute("CREATE VIRTUAL TABLE f USING fts4(x)", "CREATE UNIQUE INDEX i ON t(a)");
+
+        db.transaction("INSERT INTO f(docid, x) VALUES(42, 'a')", "INSERT INTO t VALUES(last_insert_rowid()), (50)");
+
+        assertThat(db.rows(CONTENT)).containsExactly("42", "50");
+    }
+
+    @Test
     void theLastRowidOutlastsAFailureLaterInItsText() {
         var transaction = new TestTransaction(db);
         transaction.run("INSERT INTO s VALUES('4'); SELECT json('no')");

@@ -168,6 +168,7 @@ class DraftsTest {
                 "SAVEPOINT a; INSERT INTO u VALUES(1); ROLLBACK",
                 "SAVEPOINT a; SAVEPOINT A; INSERT INTO u VALUES(1); RELEASE a",
                 "COMMIT; INSERT INTO u VALUES(1)",
+                "BEGIN; INSERT INTO u VALUES(1); SAVEPOINT rqlite_draft; ROLLBACK",
                 "BEGIN; BEGIN; INSERT INTO u VALUES(1); COMMIT",
                 "BEGIN; VACUUM; INSERT INTO u VALUES(1); COMMIT",
                 "INSERT INTO u VALUES(1), ('x')"

@@ -111,6 +111,26 @@ class FailedStatementTest {
     }
 
     @Test
+    void s5AtLevel4AnyExhaustedSequenceExplainsAFullDatabase() {
+        try (var db = TestEngine.atLevel(4, folder)) {
+            db.execute(COUNTED, "INSERT INTO sqlite_sequence VALUES('other', " + HIGHEST + ")");
+
+            assertThat(db.execute("INSERT OR IGNORE INTO t VALUES(" + HIGHEST + ", 1), (NULL, 2)"))
+                    .containsExactly(new Failed(13, "database or disk is full"));
+        }
+    }
+
+    @Test
+    void theHighestRowidIsRefusedInATableThatIsNamedLikeOurs() {
+        try (var db = TestEngine.open(folder)) {
+            db.execute("CREATE TABLE main.rqlite_counters(a)");
+
+            assertThat(db.execute("INSERT INTO main.rqlite_counters(rowid) VALUES(" + HIGHEST + "), (NULL)"))
+                    .containsExactly(Writer.HIGHEST_ROWID);
+        }
+    }
+
+    @Test
     void aWriteWhoseReturnedRowsAreTooLargeIsUndone() {
         try (var db = TestEngine.open(folder)) {
             var results = db.execute(STRICT, "DELETE FROM t RETURNING zeroblob(34000000)");

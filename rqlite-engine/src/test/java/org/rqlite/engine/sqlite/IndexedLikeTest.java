@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rqlite.api.StatementResult.Failed;
 import org.rqlite.api.StatementResult.Selected;
@@ -66,6 +67,18 @@ class IndexedLikeTest {
             assertThat(engine.execute(INDEX)).containsExactly(TestEngine.executed(2, 2));
             assertThat(answers(engine)).containsOnly("1");
             assertThat(engine.rows("PRAGMA integrity_check")).containsExactly("ok");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4, false", "5, true"})
+    void anIndexThatWouldSwitchTheSettingOffAtARestartIsRefused(int level, boolean refused) {
+        try (var engine = TestEngine.atLevel(level, folder)) {
+            var results =
+                    engine.execute(ON, "CREATE TABLE t(a, like)", "CREATE INDEX i ON t(a) WHERE a GLOB like AND 1");
+
+            assertThat(results.getLast() instanceof Failed).isEqualTo(refused);
+            assertThat(answers(engine)).containsOnly("0");
         }
     }
 

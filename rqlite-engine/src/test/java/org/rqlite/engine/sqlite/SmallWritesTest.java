@@ -35,6 +35,7 @@ class SmallWritesTest {
                 "CREATE TABLE triggered(x)",
                 "CREATE TRIGGER after AFTER INSERT ON TRIGGERED BEGIN SELECT 1; END",
                 "CREATE TABLE padded(n, x AS (zeroblob(n)) STORED)",
+                "CREATE TABLE copied(a, b AS (max(a, a, a, a, a)), c AS (min(a, a, a, a, a)))",
                 "CREATE VIEW seen AS SELECT * FROM plain",
                 "CREATE VIRTUAL TABLE notes USING fts5(body)");
         learn(db);
@@ -81,6 +82,8 @@ class SmallWritesTest {
                 "INSERT INTO plain(a) VALUES(hex(hex(quote(hex(1)))))",
                 "UPDATE plain SET a = max(b, b, b, b, b, b, b, b, b) WHERE id = 1",
                 "INSERT OR IGNORE INTO plain(id) VALUES(?), (NULL)",
+                "INSERT OR IGNORE INTO plain(id) VALUES(?) UNION ALL VALUES(NULL)",
+                "INSERT INTO copied VALUES(?)",
                 "INSERT INTO temp.plain(a) VALUES(1)",
                 "INSERT INTO triggered VALUES(1)",
                 "INSERT INTO padded VALUES(1)",
