@@ -31,6 +31,7 @@ class FrozenFolderIT {
                 "format-4/transactions",
                 "format-4/changes",
                 "format-4/failed-statements",
+                "format-5/failed-statements",
             })
     void foldersOfEarlierBuildsOpenWhole(String name) {
         try (var cluster = FrozenCluster.thaw(name)) {
