@@ -76,6 +76,18 @@ class CancelledTransactionIT {
     }
 
     @Test
+    void aCancelledStreamThatIsClosedEarlyIsNotResumed() throws SQLException {
+        try (var statement = connection.createStatement()) {
+            statement.setFetchSize(10);
+            assertThat(statement.executeQuery(ENDLESS_ROWS).next()).isTrue();
+            Operator.cancelAll(node);
+        }
+
+        fails("57014", () -> run(connection, "UPDATE t SET a = 'new'"));
+        fails("25P02", connection::commit);
+    }
+
+    @Test
     void aCancelledStreamEndsItsTransaction() throws SQLException {
         try (var statement = connection.createStatement()) {
             statement.setFetchSize(10);

@@ -78,6 +78,11 @@ public final class Transaction {
         var steps = new ArrayList<Step>(call.statements().size());
         for (var sql : call.statements()) steps.add(new Step(sql, call.rowsMax(), Receipt.NONE));
         return resuming(caller, null, at -> {
+            // the name follows the last row, which the application may never read (T9)
+            if (streamed && mode != Mode.READ && at.name().isEmpty()) {
+                caller.send(at, List.of(), false);
+                checkReady(at);
+            }
             var results = caller.send(at, steps, streamed);
             var last = results.get(results.size() - 1);
             if (at.state() == State.BROKEN && last instanceof Result.Done done) {
