@@ -184,7 +184,7 @@ class TransactionStatesTest {
 
     @Test
     void aCommitWhoseRecheckIsStoppedIsNotToBeResumed() {
-        session.dbTimeout = Duration.ofMillis(20);
+        session.dbTimeout = Duration.ofSeconds(1);
         session.run("INSERT INTO t SELECT (" + ENDLESS + ") FROM u");
         node.execute("INSERT INTO u VALUES(1)");
 
@@ -193,9 +193,11 @@ class TransactionStatesTest {
                 .isEqualTo(ErrorCode.FAILED);
     }
 
-    @Test
-    void t9ATransactionThatHasEndedWithACancelledCallCannotBeResumed() {
-        enter("in a call");
+    @ParameterizedTest
+    @ValueSource(strings = {"reading", "writing"})
+    void t9CancellingACallCancelsItsTransaction(String state) {
+        enter(state);
+        runEndless();
 
         listed().stream().filter(entry -> entry.transaction().isEmpty()).forEach(TransactionStatesTest::cancel);
         running.join();
@@ -204,6 +206,32 @@ class TransactionStatesTest {
         assertThat(catchThrowableOfType(DatabaseException.class, session::resume)
                         .code())
                 .isEqualTo(ErrorCode.CANCELLED);
+    }
+
+    @Test
+    void t9ACallThatIsCancelledWhileItWaitsSaysThatItsTransactionHasEnded() {
+        enter("in a call");
+        var waiter = Session.of(node);
+        waiter.run("SELECT 1");
+        var fault = CompletableFuture.supplyAsync(
+                () -> catchThrowableOfType(DatabaseException.class, () -> waiter.run(WRITE)),
+                Thread::startVirtualThread);
+        StoreCluster.eventually(() -> assertThat(listed())
+                .filteredOn(entry -> entry.sql().equals(WRITE))
+                .hasSize(2));
+
+        cancel(listed().getLast());
+
+        assertThat(fault.join().code()).isEqualTo(ErrorCode.CANCELLED);
+    }
+
+    @Test
+    void resumingEndsTheOriginalSoThatOnlyOneOfThemCanCommit() {
+        enter("writing");
+
+        session.resume();
+
+        assertThat(listed()).hasSize(1);
     }
 
     @Test

@@ -113,12 +113,12 @@ final class Transaction {
         if (ending == null || how == Ending.COMMITTED || how == Ending.UNKNOWN) ending = how;
     }
 
-    /// Whether an operator has cancelled it, or the call with which it has ended, and has not come too late.
+    /// Whether an operator has cancelled it, or the call that it serves, and has not come too late.
     synchronized boolean isCancelled() {
         if (ending == Ending.COMMITTED || ending == Ending.UNKNOWN) return false;
         return ending == Ending.CANCELLED
                 || listed.cancellation().isByOperator()
-                || (ending != null && running != null && running.isByOperator());
+                || (running != null && running.isByOperator());
     }
 
     synchronized boolean hasEnded() {

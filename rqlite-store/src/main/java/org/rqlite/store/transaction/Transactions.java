@@ -130,6 +130,7 @@ public final class Transactions implements TransactionHome, AutoCloseable {
             return Served.LOCALLY;
         }
         if (isCancelled(named, call)) throw CancelledIds.fault();
+        if (named != null && call.action().begins()) end(named, Ending.LOST, "stopped: the transaction was resumed");
         var transaction = call.action().begins() ? begin(request, call, cancellation) : named;
         if (transaction == null || !(call.action().begins() || transaction.enter(cancellation))) {
             return notOpen(transaction, request, call, results);
@@ -221,9 +222,9 @@ public final class Transactions implements TransactionHome, AutoCloseable {
         else if (code == ErrorCode.LOST) transaction.endsAs(Ending.LOST);
         else if (code.endsTransaction() || transaction.calls == 0 || transaction.proposed)
             transaction.endsAs(Ending.FAILED);
-        if (!transaction.hasEnded() || fault.mayHaveCommitted()) return fault;
+        if (fault.mayHaveCommitted()) return fault;
         if (transaction.isCancelled()) return CancelledIds.fault();
-        if (code.endsTransaction() || transaction.calls == 0) return fault;
+        if (!transaction.hasEnded() || code.endsTransaction() || transaction.calls == 0) return fault;
         return TransactionFailedException.lost(fault.getMessage() + "; run the transaction again");
     }
 
