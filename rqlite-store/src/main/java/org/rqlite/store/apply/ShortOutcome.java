@@ -38,6 +38,8 @@ record ShortOutcome(int results, Last last, boolean whole, long count, long rowi
 
     static ShortOutcome of(RequestResult result) {
         if (result.equals(LoggedTransaction.REFUSED)) return new ShortOutcome(0, Last.FENCED, true, 0, 0);
+        if (result instanceof RequestResult.Failed(var code, var _))
+            return new ShortOutcome(0, Last.REQUEST_FAILED, false, code, 0);
         if (!(result instanceof RequestResult.Answered(var results)))
             return new ShortOutcome(0, Last.REQUEST_FAILED, false, 0, 0);
         if (results.isEmpty()) return new ShortOutcome(0, Last.NONE, true, 0, 0);
@@ -63,7 +65,8 @@ record ShortOutcome(int results, Last last, boolean whole, long count, long rowi
         return switch (last) {
             case FENCED -> LoggedTransaction.REFUSED;
             case NONE -> new RequestResult.Answered(List.of());
-            case REQUEST_FAILED -> new RequestResult.Failed("nothing of the request was written: " + FAILED);
+            case REQUEST_FAILED ->
+                new RequestResult.Failed((int) count, "nothing of the request was written: " + FAILED);
             case FAILED ->
                 endingWith(new StatementResult.Failed((int) count, "the statement was run before: " + FAILED));
             case EXECUTED -> endingWith(new StatementResult.Executed(rowid, count, 0));

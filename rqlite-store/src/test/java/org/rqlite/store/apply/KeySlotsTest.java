@@ -107,6 +107,15 @@ class KeySlotsTest {
     }
 
     @Test
+    void aRefusedCommitKeepsItsCodeOverASnapshot() {
+        apply(new RequestResult.Failed(787, "FOREIGN KEY constraint failed"), List.of(key(1, 1, 0)));
+
+        assertThat(copy(slots).settled(key(1, 1, 0), index).orElseThrow())
+                .extracting("first.sqliteCode")
+                .isEqualTo(787);
+    }
+
+    @Test
     void i9TheOldestWholeAnswersGiveWay() {
         var large = answered(new StatementResult.Failed(1, "x".repeat(3 << 20)));
         for (var client = 0; client < 3; client++) apply(large, List.of(key(client, 1, 0)));
