@@ -127,8 +127,9 @@ public final class RqliteConnection implements Connection, ConnectionRefusals, U
     }
 
     private Result.Done ask(Sql sql, Call.Mode mode) throws SQLException {
-        return done(send(new Call(List.of(sql), mode, 0, 0, Duration.ZERO, false), exchange -> {})
-                .get(0));
+        var results = new ArrayList<Result>();
+        inTurn(() -> results.addAll(session.ask(new Call(List.of(sql), mode, 0, 0, Duration.ZERO, false))));
+        return done(results.get(0));
     }
 
     static Result.Done done(Result result) throws SQLException {
@@ -258,6 +259,12 @@ public final class RqliteConnection implements Connection, ConnectionRefusals, U
     public boolean getAutoCommit() throws SQLException {
         checkOpen();
         return session.isAutoCommit();
+    }
+
+    /// A pool lends the connection to its next user.
+    @Override
+    public void beginRequest() throws SQLException {
+        inTurn(session::forgetFailedCommit);
     }
 
     @Override

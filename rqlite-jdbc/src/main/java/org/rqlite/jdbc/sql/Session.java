@@ -39,9 +39,25 @@ final class Session {
         this.transport = transport;
     }
 
+    /// Sends statements of the application.
+    ///
     /// @param started is told each exchange before it runs, so that it can be cancelled
     List<Result> send(Call call, Consumer<Exchange> started) throws SQLException {
-        if (call.mode() != Call.Mode.DESCRIBE) failedCommit = null;
+        forgetFailedCommit();
+        return route(call, started);
+    }
+
+    /// Sends a query for metadata, which does not show that the application has moved on after a failed commit.
+    List<Result> ask(Call call) throws SQLException {
+        return failedCommit == null ? route(call, exchange -> {}) : sendAlone(call, exchange -> {});
+    }
+
+    /// The application has moved on, so its next commit is no repetition.
+    void forgetFailedCommit() {
+        failedCommit = null;
+    }
+
+    private List<Result> route(Call call, Consumer<Exchange> started) throws SQLException {
         var reads = readOnly || call.mode() != Call.Mode.READ_WRITE;
         var beforeWrites = transaction == null && reads && isolation == Connection.TRANSACTION_READ_COMMITTED;
         if (autoCommit || beforeWrites || call.mode() == Call.Mode.DESCRIBE) return sendAlone(call, started);

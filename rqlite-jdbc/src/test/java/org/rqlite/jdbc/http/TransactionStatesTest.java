@@ -104,6 +104,17 @@ class TransactionStatesTest {
     }
 
     @Test
+    void aFailedCommitOutlastsAQueryForMetadataButNotTheLoanFromAPool() throws Exception {
+        enter(failure(503, "busy"), "commit()", "55006");
+
+        connection.getMetaData().getTables(null, null, "%", null).close();
+        assertThat(make("commit()")).isEqualTo("25P02");
+
+        connection.beginRequest();
+        assertThat(make("commit()")).isEmpty();
+    }
+
+    @Test
     void aResumptionHasTheStampsAndACommitCountsTheCalls() throws Exception {
         enter(failure(410, "lost"), "statement", "");
 
