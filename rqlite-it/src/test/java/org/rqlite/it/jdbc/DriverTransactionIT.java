@@ -2,6 +2,7 @@
 package org.rqlite.it.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.rqlite.it.jdbc.Jdbc.column;
 import static org.rqlite.it.jdbc.Jdbc.fails;
 import static org.rqlite.it.jdbc.Jdbc.manual;
@@ -172,6 +173,17 @@ class DriverTransactionIT {
         proxy.dropRequest("/commit", () -> {});
         connection.commit();
         assertThat(column(other, VALUES)).containsExactly("old", "a", "b");
+    }
+
+    @Test
+    void aQueryThatHasFailedAtALaterRowIsResumedWithoutAConflict() throws SQLException {
+        assertThatThrownBy(() -> column(connection, "SELECT json(column1) FROM (VALUES (1), ('{'))"))
+                .hasMessageContaining("malformed JSON");
+        run(connection, "UPDATE t SET a = 'new'");
+        proxy.dropAnswer("call=3", () -> {});
+
+        assertThat(column(connection, VALUES)).containsExactly("new");
+        assertThat(proxy.dropped()).isEqualTo(1);
     }
 
     @Test

@@ -147,6 +147,29 @@ class ShellFailoverIT {
     }
 
     @Test
+    void aQueryThatHasFailedAtALaterRowIsResumedWithoutAConflict() throws IOException {
+        try (var node = new TestNode(folder.resolve("data")).start();
+                var proxy = new LossyProxy(node)) {
+            var shell = Rqlite.at(folder, proxy.address());
+            node.execute("CREATE TABLE t (a)");
+            proxy.dropAnswer("WHERE 0", () -> {});
+
+            var ended = shell.pipe("""
+                    .bail off
+                    BEGIN;
+                    SELECT json(column1) FROM (VALUES (1), ('{'));
+                    INSERT INTO t VALUES ('kept') RETURNING a;
+                    SELECT 1 WHERE 0;
+                    COMMIT;
+                    """);
+
+            assertThat(ended.out()).contains("malformed JSON");
+            assertThat(proxy.dropped()).isEqualTo(1);
+            assertThat(shell.ok("SELECT a FROM t")).contains("kept");
+        }
+    }
+
+    @Test
     void worksWithoutKeysAndTransactionsAndDuringAnUpgrade() throws IOException {
         try (var old = new TestNode("old", folder);
                 var recent = new TestNode("new", folder);

@@ -72,6 +72,7 @@ public final class Transaction {
     private List<Result> send(Call call, Caller caller) throws SQLException {
         settle();
         caller.restart();
+        if (!writes && call.mode() == Call.Mode.READ_WRITE) transcript.endPiece();
         writes |= mode != Mode.READ && call.mode() == Call.Mode.READ_WRITE;
         // the node gathers the rows of a transaction that has its turn to write, and others wait meanwhile
         var streamed = call.streamed() && !writes && mode != Mode.IMMEDIATE;

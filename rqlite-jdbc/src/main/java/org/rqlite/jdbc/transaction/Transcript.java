@@ -34,6 +34,12 @@ final class Transcript {
         lastPieceBytes += size;
     }
 
+    /// Keeps the reads so far out of the call of the first write. There a query would run in a draft, which
+    /// does not yield the rows before an error.
+    void endPiece() {
+        lastPieceBytes = PIECE_BYTES;
+    }
+
     private static long bytes(Step step) {
         long size = (long) STEP_BYTES + step.sql().text().length();
         for (var argument : step.sql().arguments()) {

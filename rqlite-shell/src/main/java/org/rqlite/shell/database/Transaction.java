@@ -3,6 +3,7 @@ package org.rqlite.shell.database;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.Supplier;
 import org.rqlite.shell.failure.Failure;
@@ -30,6 +31,7 @@ final class Transaction {
     private final String mode;
     private final long firstInsertId;
     private final List<String> transcript = new ArrayList<>();
+    private final BitSet failures = new BitSet(); // by the place in the transcript
     private String path = ""; // empty while no node has it
     private String resumes = ""; // the parameter by which a node knows whether an operator has cancelled it
     private int call;
@@ -87,7 +89,11 @@ final class Transaction {
                 var digest = answer.results().get(i).member("digest");
                 var stamp = answer.results().get(i).member("stamp");
                 var stamped = stamp.isNull() ? "" : ",\"stamp\":" + Json.write(stamp);
-                if (!digest.isNull()) transcript.add(sent.get(i) + stamped + ",\"expect\":" + Json.write(digest) + "}");
+                if (digest.isNull()) continue;
+                failures.set(
+                        transcript.size(),
+                        !answer.results().get(i).member("error").isNull());
+                transcript.add(sent.get(i) + stamped + ",\"expect\":" + Json.write(digest) + "}");
             }
             return answer;
         } catch (ShellException e) {
@@ -103,6 +109,7 @@ final class Transaction {
         int before = transcript.size();
         var answer = run(writes, NO_ROWS);
         if (!answer.error().isEmpty()) {
+            failures.clear(before, transcript.size());
             transcript.subList(before, transcript.size()).clear();
             release();
         }
@@ -145,9 +152,24 @@ final class Transaction {
         }
     }
 
+    /// A statement that has failed ends its call again. In one call with a later write, a query would not yield
+    /// the rows that came before its error.
     private void resume() {
-        var body = "{\"last_insert_id\":" + firstInsertId + ",\"statements\":[" + String.join(",", transcript) + "]}";
-        var response = client.send(Request.post(Request.Kind.CALL, "db/tx?mode=" + mode + resumes, body));
+        call = 1;
+        int from = 0;
+        do {
+            int failure = failures.nextSetBit(from);
+            int to = failure < 0 ? transcript.size() : failure + 1;
+            repeat(transcript.subList(from, to));
+            from = to;
+        } while (from < transcript.size());
+    }
+
+    private void repeat(List<String> statements) {
+        var target = call == 1 ? "db/tx?mode=" + mode + resumes : path + "?call=" + call;
+        var beginning = call == 1 ? "{\"last_insert_id\":" + firstInsertId + "," : "{";
+        var body = beginning + "\"statements\":[" + String.join(",", statements) + "]}";
+        var response = client.send(Request.post(Request.Kind.CALL, target, body));
         if (response.code().equals("lost") || response.code().equals("unavailable"))
             throw new ShellException(Failure.UNREACHABLE, response.refusal().text());
         var answer = Answer.read(response, NO_ROWS);
@@ -157,9 +179,9 @@ final class Transaction {
             path = "db/tx/" + id;
             resumes = "&resumes=" + id;
         }
-        call = 2;
-        if (path.isEmpty()
-                || answer.results().size() != transcript.size()
+        call++;
+        if (!whole.member("open").isTrue()
+                || answer.results().size() != statements.size()
                 || !answer.error().isEmpty())
             throw new ShellException(
                     "the transaction cannot go on: " + whole.member("error").textOr(answer.error()));
