@@ -12,6 +12,12 @@ final class ClientLimits {
         connection.limit(SqliteConnection.Limit.FUNCTION_ARGUMENTS, Integer.MAX_VALUE);
     }
 
+    /// Goes back to the driver's limits, under which the entries of feature level 1 have run (S5).
+    static void allowWhatTheDriverDoes(SqliteConnection connection) {
+        connection.limit(SqliteConnection.Limit.SQL_LENGTH, 1_000_000);
+        connection.limit(SqliteConnection.Limit.FUNCTION_ARGUMENTS, 100);
+    }
+
     static void set(SqliteConnection connection, EngineConfig config) {
         connection.limit(SqliteConnection.Limit.ATTACHED, 0);
         connection.limit(SqliteConnection.Limit.LENGTH, config.valueSizeMax());

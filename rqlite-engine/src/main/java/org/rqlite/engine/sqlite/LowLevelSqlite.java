@@ -46,14 +46,14 @@ final class LowLevelSqlite implements SqliteConnection {
 
     /// Opens a file, making it if it is missing.
     static LowLevelSqlite readWrite(Path file) {
-        return open(new SQLiteConfig(), file.toAbsolutePath().toString());
+        return openFile(new SQLiteConfig(), file);
     }
 
     /// Opens a file that exists, unable to change it.
     static LowLevelSqlite readOnly(Path file) {
         var config = new SQLiteConfig();
         config.setReadOnly(true);
-        return open(config, file.toAbsolutePath().toString());
+        return openFile(config, file);
     }
 
     /// A fresh database in memory.
@@ -73,6 +73,12 @@ final class LowLevelSqlite implements SqliteConnection {
         } catch (SqliteException _) {
             return false;
         }
+    }
+
+    private static LowLevelSqlite openFile(SQLiteConfig config, Path file) {
+        var opened = open(config, file.toAbsolutePath().toString());
+        ClientLimits.allowWhatSqliteDoes(opened); // a schema that exceeds a limit counts as corrupt
+        return opened;
     }
 
     private static LowLevelSqlite open(SQLiteConfig config, String name) {

@@ -143,7 +143,6 @@ final class Reader implements AutoCloseable {
         connection.run("PRAGMA mmap_size = " + (config.mmap() ? 268_435_456 : 0));
         connection.run("PRAGMA temp_store = FILE");
         ClientLimits.set(connection, config);
-        ClientLimits.allowWhatSqliteDoes(connection);
         MathFunctions.install(connection); // an index holds what the writer has reckoned
         connection.run(READS_SCHEMA);
         return connection;

@@ -113,6 +113,7 @@ final class Writer implements AutoCloseable {
         connection.run("BEGIN IMMEDIATE"); // makes -wal and -shm, which readers cannot
         connection.run("ROLLBACK");
         connection.run(LOADS_SCHEMA);
+        ClientLimits.allowWhatTheDriverDoes(connection); // until the level is raised
         return writer;
     }
 
@@ -279,6 +280,7 @@ final class Writer implements AutoCloseable {
             counters.restore(state.lastInsertId(), 0);
         var first = level < RECONNECTS_VIRTUAL_TABLES;
         level = featureLevel;
+        if (level >= OWN_LIMITS) ClientLimits.allowWhatSqliteDoes(connection);
         if (like.isRuledOut()) {
             LOG.log(
                     Level.WARNING,
@@ -287,7 +289,6 @@ final class Writer implements AutoCloseable {
         }
         if (like.needsNewConnection()) return; // which does the rest
         if (first) reconnectVirtualTables();
-        if (level >= OWN_LIMITS) ClientLimits.allowWhatSqliteDoes(connection);
         if (level >= WITHOUT_SAMPLES && schema.hasSamples()) dropSamples();
     }
 

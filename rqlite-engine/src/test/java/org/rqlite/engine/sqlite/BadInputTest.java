@@ -81,6 +81,23 @@ class BadInputTest {
     }
 
     @Test
+    void aSchemaBeyondTheLimitsOfTheDriverCanBeOpenedAgain() throws IOException {
+        var own = Files.createDirectory(folder.resolve("own"));
+        var first = TestEngine.open(own);
+        first.execute(
+                "CREATE VIRTUAL TABLE words USING fts5(body)",
+                "CREATE VIEW wide AS SELECT max(" + "1, ".repeat(126) + "2)",
+                "CREATE VIEW long AS SELECT length('" + "a".repeat(1_100_000) + "')");
+
+        try (var restarted = TestEngine.restarted(first, own)) {
+            assertThat(restarted.execute("INSERT INTO words SELECT * FROM wide"))
+                    .containsExactly(executed(1, 1));
+            assertThat(new TestTransaction(restarted).rows("SELECT * FROM words, long"))
+                    .containsExactly("2|1100000");
+        }
+    }
+
+    @Test
     void tooManyParametersAreRefused() {
         var places = new StringBuilder("SELECT 1 WHERE 1 IN (?");
         places.append(",?".repeat(250_000)).append(')');
