@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.rqlite.engine.sql.Tokenizer.Kind;
 
 /// Reads the parts of schema statements that SQLite's pragmas do not tell.
 public final class SchemaText {
@@ -73,6 +74,20 @@ public final class SchemaText {
     public static String savepoint(String sql) {
         return CAPITALS.matcher(tokens(sql).getLast().name())
                 .replaceAll(found -> found.group().toLowerCase(Locale.ROOT));
+    }
+
+    /// The most values that the expressions of a definition can hold at once: one for each name and each
+    /// concatenation.
+    public static int operands(String sql) {
+        var count = 0;
+        var bars = 0;
+        var inExpression = false;
+        for (var token : tokens(sql)) {
+            inExpression |= token.kind() == Kind.OPEN;
+            if (token.isSign('|')) bars++;
+            else if (inExpression && token.isName() && token.kind() != Kind.STRING) count++;
+        }
+        return count + bars / 2;
     }
 
     /// The names that follow a keyword, such as `REFERENCES` or `USING`, in lower case.

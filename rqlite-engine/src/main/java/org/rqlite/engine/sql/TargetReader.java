@@ -55,6 +55,7 @@ final class TargetReader {
         if (tokens.size() <= 2 * USES_MAX) return false;
         var uses = new HashMap<String, Integer>();
         var depth = 0;
+        var generated = 0;
         var readsColumns = false; // not in the rows that an INSERT lists
         for (var i = 0; i + 1 < tokens.size(); i++) {
             var token = tokens.get(i);
@@ -62,6 +63,8 @@ final class TargetReader {
             if (token.kind() == Kind.OPEN) depth++;
             if (token.kind() == Kind.CLOSE) depth--;
             if (definesColumns) readsColumns = depth > 1;
+            if (beginsDerivedTable(i)) return true; // its copies are multiplied by those of the query around it
+            if (definesColumns && token.is("AS") && ++generated > USES_MAX) return true; // each may copy the last
             var counts = switch (token.kind()) {
                 case PARAMETER -> token.end() - token.start() > 1;
                 case WORD, QUOTED_NAME ->
@@ -74,6 +77,17 @@ final class TargetReader {
             if (counts && uses.merge(name(i), 1, Integer::sum) > USES_MAX) return true;
         }
         return false;
+    }
+
+    private boolean beginsDerivedTable(int at) {
+        if (!is(at + 1, Kind.OPEN) || !(is(at + 2, "SELECT") || is(at + 2, "WITH") || is(at + 2, "VALUES")))
+            return false;
+        return is(at, "FROM")
+                || is(at, "JOIN")
+                || is(at, "AS")
+                || is(at, "MATERIALIZED")
+                || is(at, Kind.OPEN)
+                || tokens.get(at).isSign(',');
     }
 
     /// Whether an `INSERT` lists several rows, and may leave some of them out.

@@ -25,6 +25,7 @@ final class DraftRunner implements StatementRunner.Drafting {
     private final TextRunner texts;
     private final TransactionRunner transactions;
     private final NestedTransaction nested;
+    private final KnownRollbacks knownRollbacks;
     private final ValueLimit valueLimit = new ValueLimit();
     private final long heapValueBytesMax;
     private List<StatementResult> results = new ArrayList<>(); // of the request that runs
@@ -196,9 +197,9 @@ final class DraftRunner implements StatementRunner.Drafting {
     public StatementResult limit(SqlStatement statement, Supplier<StatementResult> steps) {
         var connection = writer.connection();
         var bytesMax = statement.readOnly() || statement.returning() ? heapValueBytesMax : Long.MAX_VALUE;
-        if (writer.schema().enlarges() || statement.features().contains(Feature.ENLARGES)) {
-            var version = writer.schema().version();
-            long share = writer.counters().unseen(() -> valueLimit.bytesMax(connection, statement, version));
+        var schema = writer.schema().computing();
+        if (schema.mayEnlarge(statement)) {
+            long share = writer.counters().unseen(() -> valueLimit.bytesMax(connection, statement, schema));
             bytesMax = Math.min(bytesMax, share);
         }
         if (bytesMax >= writer.config().valueSizeMax()) return steps.get();

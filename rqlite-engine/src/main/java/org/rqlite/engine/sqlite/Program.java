@@ -27,7 +27,7 @@ final class Program {
 
     /// Hands over each instruction; none if the statement does not compile, for it then fails by itself.
     ///
-    /// @param sql no `PRAGMA`, which may take effect when it is compiled
+    /// @param sql no `PRAGMA` that sets something, since that may take effect when it is compiled
     static void read(SqliteConnection connection, String sql, Consumer<Instruction> each) {
         try (var rows = connection.prepare("EXPLAIN " + sql)) {
             var instruction = new Instruction(rows);

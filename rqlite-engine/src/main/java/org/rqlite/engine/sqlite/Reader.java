@@ -415,9 +415,9 @@ final class Reader implements AutoCloseable {
     }
 
     private void stepWithinMemory(SqlStatement statement, Runnable step) {
-        var known = settings.get();
-        var enlarges = known.schemaEnlarges() || statement.features().contains(Feature.ENLARGES);
-        valueBytesMax = enlarges ? valueLimit.bytesMax(connection, statement, known.schemaVersion()) : Long.MAX_VALUE;
+        var schema = settings.get().schema();
+        valueBytesMax =
+                schema.mayEnlarge(statement) ? valueLimit.bytesMax(connection, statement, schema) : Long.MAX_VALUE;
         var lowered = valueBytesMax < usualValueBytesMax();
         if (lowered) connection.limit(SqliteConnection.Limit.LENGTH, (int) valueBytesMax);
         try {

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -24,6 +25,7 @@ final class SchemaFacts {
 
     static final String SHADOW_SUFFIX = "_(config|content|data|docsize|idx|node|parent|rowid|segdir|segments|stat)\\b";
     private static final Pattern FTS3 = Pattern.compile("(?i)fts[34]");
+    private static final Pattern AS = Pattern.compile("(?i)\\bAS\\b"); // of a view or a generated column
     private static final int SCRIPTS_MAX = 10_000;
 
     private final StatementCache statements;
@@ -42,6 +44,8 @@ final class SchemaFacts {
     private boolean samples;
     private boolean sequences;
     private boolean enlarging;
+    private final Set<String> computingNames = new HashSet<>();
+    private ComputingSchema computing = new ComputingSchema(Set.of(), Set.of(), false);
     private boolean pages;
     private boolean indexedLike;
     private boolean doubtfulLike;
@@ -143,10 +147,10 @@ final class SchemaFacts {
         return sequences;
     }
 
-    /// Whether a view, a trigger or a column may compute much more than the text of a statement shows.
-    boolean enlarges() {
+    /// The views, triggers and columns that may compute much more than the text of a statement shows.
+    ComputingSchema computing() {
         refresh();
-        return enlarging;
+        return computing;
     }
 
     /// Whether an index or a generated column may use `LIKE`; this misses no form of the operator.
@@ -186,17 +190,7 @@ final class SchemaFacts {
 
     private void refresh() {
         if (!stale) return;
-        deferredConstraints = false;
-        virtualTables.clear();
-        enlarging = false;
-        triggers = false;
-        counters = false;
-        statistics = false;
-        samples = false;
-        sequences = false;
-        pages = false;
-        indexedLike = false;
-        doubtfulLike = false;
+        forget();
         var indexed = new HashSet<String>();
         var calls = new HashMap<String, Set<String>>();
         var sql = "SELECT sql, type = 'trigger', tbl_name FROM main.sqlite_schema WHERE sql IS NOT NULL";
@@ -217,6 +211,7 @@ final class SchemaFacts {
             statements.give(sql, statement);
         }
         readTemporary();
+        readComputing();
         fts3 = virtualTables.stream()
                 .anyMatch(table -> FTS3.matcher(table.definition()).find());
         readShadowNames();
@@ -225,6 +220,21 @@ final class SchemaFacts {
         calls.forEach((table, texts) -> tables.put(table, new TimedTable(hasRowid(table), Set.copyOf(texts))));
         timedTables = Map.copyOf(tables);
         stale = false;
+    }
+
+    private void forget() {
+        virtualTables.clear();
+        computingNames.clear();
+        deferredConstraints = false;
+        enlarging = false;
+        triggers = false;
+        counters = false;
+        statistics = false;
+        samples = false;
+        sequences = false;
+        pages = false;
+        indexedLike = false;
+        doubtfulLike = false;
     }
 
     // of the request that runs; its indexes are gone before a time in them could grow old
@@ -244,9 +254,21 @@ final class SchemaFacts {
         }
     }
 
+    private void readComputing() {
+        var contents = new HashSet<String>();
+        for (var table : virtualTables) {
+            var content = LocalNames.content(table.definition())
+                    .filter(name -> computingNames.contains(afterQuotes(name).toLowerCase(Locale.ROOT)));
+            if (content.isEmpty()) continue;
+            contents.add(content.get());
+            computingNames.add(afterQuotes(table.name()).toLowerCase(Locale.ROOT));
+        }
+        computing = new ComputingSchema(computingNames, contents, enlarging || (triggers && !computingNames.isEmpty()));
+    }
+
     private void readShadowNames() {
         shadowNames = virtualTables.stream()
-                .map(table -> table.name().replaceFirst("(?s).*[\"'`]", "")) // a quote may be doubled in SQL
+                .map(table -> afterQuotes(table.name()))
                 .map(Pattern::quote)
                 .reduce((some, next) -> some + "|" + next)
                 .map(names -> Pattern.compile("(" + names + ")" + SHADOW_SUFFIX, Pattern.CASE_INSENSITIVE));
@@ -260,6 +282,11 @@ final class SchemaFacts {
         } finally {
             statements.give(sql, statement);
         }
+    }
+
+    /// The part of a name that stands unchanged in SQL, where a quote may be doubled.
+    private static String afterQuotes(String name) {
+        return name.replaceFirst("(?s).*[\"'`]", "");
     }
 
     private boolean hasRowid(String table) {
@@ -283,7 +310,10 @@ final class SchemaFacts {
                 virtualTables.add(new VirtualTable(schema, table, text));
             if (statement.features().contains(SqlStatement.Feature.NAMES_LOCAL_TABLE))
                 localNames.addAll(LocalNames.in(text));
-            enlarging |= statement.features().contains(SqlStatement.Feature.ENLARGES);
+            var enlarges = statement.features().contains(SqlStatement.Feature.ENLARGES);
+            enlarging |= enlarges;
+            if (enlarges || AS.matcher(text).find())
+                computingNames.add(afterQuotes(table).toLowerCase(Locale.ROOT));
             doubtfulLike |= statement.features().contains(SqlStatement.Feature.MAY_INDEX_LIKE);
             indexedLike |= statement.features().contains(SqlStatement.Feature.INDEXES_LIKE);
             counters |= statement.calls().stream().anyMatch(COUNTER_FUNCTIONS::contains);

@@ -188,10 +188,7 @@ final class Writer implements AutoCloseable {
 
     private ReadSettings currentReadSettings() {
         return new ReadSettings(
-                state.foreignKeys(),
-                state.caseSensitiveLike() && like.isPossible(),
-                schema.version(),
-                schema.enlarges());
+                state.foreignKeys(), state.caseSensitiveLike() && like.isPossible(), schema.computing());
     }
 
     long fence() {

@@ -21,6 +21,8 @@ class ValueLimitTest {
     private static final int COLUMNS = 400;
     private static final long BYTES = MemoryGauge.growthMax() / COLUMNS;
 
+    private static final String MANY_VALUES = ("max(" + "b || 1, ".repeat(COLUMNS / 4)).repeat(4) + "1))))";
+
     private TestEngine db;
 
     @BeforeEach
@@ -44,6 +46,66 @@ class ValueLimitTest {
 
         db.execute("CREATE VIEW v AS " + row, "CREATE TRIGGER g AFTER INSERT ON t BEGIN " + row + "; END");
         refused("SELECT * FROM v", "INSERT INTO t VALUES(1)");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", " LIMIT 1 OFFSET 0"})
+    void s20CopiesAreCountedOverNestedViewsAndSubqueries(String againstFlattening) {
+        var query = "large";
+        for (var level = 1; level <= 9; level++) {
+            var from = level == 1 ? "large" : "v" + (level - 1);
+            db.execute("CREATE VIEW v" + level + " AS SELECT *, * FROM " + from + againstFlattening);
+            if (level <= 8) query = "(SELECT *, * FROM " + query + againstFlattening + ")";
+        }
+
+        refused("SELECT * FROM V9", "CREATE TABLE u AS SELECT * FROM v9");
+        refused("SELECT * FROM " + query, "CREATE TABLE u AS SELECT * FROM " + query);
+    }
+
+    @Test
+    void s20TheChecksOfANewColumnAndOfIntegrityAreCounted() {
+
+        assertThat(draft("ALTER TABLE large ADD c CHECK(" + MANY_VALUES + " NOT NULL)"))
+                .isInstanceOf(Draft.OutOfMemory.class);
+
+        db.execute(
+                "CREATE TABLE wide(b)",
+                "INSERT INTO wide SELECT b FROM large",
+                "ALTER TABLE wide ADD c TEXT AS (" + MANY_VALUES + ")");
+
+        refused("PRAGMA integrity_check", "ALTER TABLE wide ADD d CHECK(1)");
+    }
+
+    @Test
+    void s20TheContentOfAFullTextTableIsCounted() {
+        db.execute(
+                "CREATE VIEW source AS SELECT rowid, " + MANY_VALUES + " body FROM large",
+                "CREATE VIRTUAL TABLE words USING fts5(body, content = source)");
+
+        refused("SELECT body FROM words", "INSERT INTO words(words) VALUES('rebuild')");
+    }
+
+    @Test
+    void manySmallResultsDoNotKeepALargeValueOut() {
+        db.execute("INSERT INTO t SELECT json_object('f', 1, 'g', hex(b)) FROM large");
+
+        assertThat(db.rows("SELECT " + "json_extract(a, '$.f') + ".repeat(50) + "0 FROM t"))
+                .containsExactly("50");
+        assertThat(db.rows("SELECT count(a || '') FROM t WHERE a NOT IN (" + "unhex('00'), ".repeat(1000) + "0)"))
+                .containsExactly("1");
+    }
+
+    @Test
+    void anOrdinarySchemaIsCheckedAndAlteredWithALargeValue() {
+        var columns =
+                IntStream.range(0, COLUMNS).mapToObj(i -> "c" + i + " TEXT").collect(Collectors.joining(", "));
+        db.execute(
+                "CREATE TABLE wide(" + columns + ", g TEXT AS (c0 || c1))",
+                "INSERT INTO wide(c0) SELECT hex(b) FROM large");
+
+        assertThat(db.rows("PRAGMA integrity_check")).containsExactly("ok");
+        assertThat(draft("ALTER TABLE wide ADD d CHECK(d IN (" + "'a', ".repeat(COLUMNS) + "'b'))"))
+                .isInstanceOf(Draft.Ended.class);
     }
 
     @Test
