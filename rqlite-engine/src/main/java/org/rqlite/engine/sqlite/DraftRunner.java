@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.engine.sqlite;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +17,9 @@ import org.rqlite.engine.sql.Verb;
 /// transaction becomes a savepoint. One thread.
 final class DraftRunner implements StatementRunner.Drafting {
     private static final int VALUE_OVERHEAD = 32;
+    // The work of further passes grows with the square of a request's rollbacks, and other writes wait meanwhile.
+    private static final int PASSES_ALWAYS = 3;
+    private static final long PASSES_NANOS_MAX = Duration.ofSeconds(1).toNanos();
     private static final String SHADOW_TRIGGERS = "SELECT count(*) FROM (SELECT type, tbl_name FROM main.sqlite_schema"
             + " UNION ALL SELECT type, tbl_name FROM temp.sqlite_schema) WHERE type = 'trigger'"
             + " AND tbl_name COLLATE NOCASE IN (SELECT name FROM pragma_table_list WHERE type = 'shadow')";
@@ -29,6 +33,7 @@ final class DraftRunner implements StatementRunner.Drafting {
     private final ValueLimit valueLimit = new ValueLimit();
     private final long heapValueBytesMax;
     private List<StatementResult> results = new ArrayList<>(); // of the request that runs
+    private int lastCounted; // the last text of that request whose rows the watch has counted
     private boolean inStep; // of a transaction of several calls, whose savepoints outlast it
     private boolean spoiled; // the draft holds rows that the log will undo
     private boolean untouched; // no statement has run in this draft
@@ -42,6 +47,7 @@ final class DraftRunner implements StatementRunner.Drafting {
         texts = new TextRunner(writer, scripts, this);
         transactions = new TransactionRunner(writer, scripts, texts);
         nested = new NestedTransaction(writer);
+        knownRollbacks = new KnownRollbacks(writer);
         heapValueBytesMax = writer.config().memory().bytes() / 4;
         writer.functions().limitBlobs(heapValueBytesMax);
     }
@@ -92,7 +98,25 @@ final class DraftRunner implements StatementRunner.Drafting {
     /// @param watch is told of each text, and of each reason to stop
     void run(LoggedRequest request, DraftWatch watch) {
         inStep = false;
+        var first = untouched; // otherwise a rollback takes other requests along, and this one gets its own draft
+        var lastInsertId = writer.counters().lastInsertId();
         beginRequest(request);
+        var begun = System.nanoTime();
+        for (var passes = 1; ; passes++) {
+            var last = passes >= PASSES_ALWAYS && System.nanoTime() - begun > PASSES_NANOS_MAX;
+            if (!pass(request, watch, last) || !first) return;
+            rollBack();
+            writer.restoreSettings();
+            begin(lastInsertId);
+            texts.begin(request);
+        }
+    }
+
+    /// Runs the texts of a request from the first.
+    ///
+    /// @param last whether it goes on after a rollback, without the earlier statements
+    /// @return whether it has ended at a rollback, and needs another pass
+    private boolean pass(LoggedRequest request, DraftWatch watch, boolean last) {
         if (request.transaction()) nested.begin();
         var mode = needsSavepoints(request) ? Mode.inDraft(writer).withSavepoints() : Mode.inDraft(writer);
         var failed = false;
@@ -100,14 +124,21 @@ final class DraftRunner implements StatementRunner.Drafting {
             var text = request.statements().get(i);
             if (text.sql().isEmpty()) continue;
             writer.steps().begin(request.stepBudget());
+            var rollbacksBefore = rollbacks;
             var ends = request.transaction() && scripts.script(text.sql()).endsTransaction();
             if (!watched(i, watch, () -> ends ? RequestRunner.ENDS_TRANSACTION : texts.run(text, request.kind(), mode)))
-                return;
+                return false;
             spoiled |= writer.needsUndo() || writer.refusal().isPresent();
             failed = request.stopsAtFailure() && results.getLast() instanceof StatementResult.Failed;
+            var repeats = rollbacks != rollbacksBefore
+                    && !failed
+                    && !last
+                    && i + 1 < request.statements().size();
+            if (repeats && !scripts.script(text.sql()).readOnly() && knownRollbacks.add(results.getLast())) return true;
         }
         if (failed || !request.transaction()) nested.rollBack();
         else nested.commit();
+        return false;
     }
 
     /// Runs one step of a transaction of several calls, or redoes a whole commit.
@@ -124,6 +155,8 @@ final class DraftRunner implements StatementRunner.Drafting {
     }
 
     private void beginRequest(LoggedRequest request) {
+        knownRollbacks.clear();
+        lastCounted = -1;
         results = new ArrayList<>();
         texts.begin(request);
     }
@@ -150,7 +183,8 @@ final class DraftRunner implements StatementRunner.Drafting {
         checkShadowTriggers();
         if (writer.capture().lacksRoom()) watch.stop(new Draft.OutOfRoom());
         if (writer.steps().reached()) watch.outOfBudget();
-        if (!watch.endText(size(result))) return false;
+        if (!watch.endText(index > lastCounted ? size(result) : 0)) return false;
+        lastCounted = Math.max(lastCounted, index);
         results.add(result);
         if (isRolledBack()) restart();
         return true;
@@ -179,6 +213,11 @@ final class DraftRunner implements StatementRunner.Drafting {
         // outside the transaction the statement would commit
         if (isRolledBack()) throw new SqliteException(ResultCodes.ERROR, "SQLite has ended the transaction");
         checkShadowTriggers();
+        var rollback = knownRollbacks.next();
+        if (rollback.isPresent()) {
+            nested.rollBack();
+            return rollback;
+        }
         if (statement.verb() == Verb.CREATE) shadowTriggersBefore = shadowTriggers();
         if (isForeignKeys(statement) && !nested.isOpen()) {
             setForeignKeys(statement);

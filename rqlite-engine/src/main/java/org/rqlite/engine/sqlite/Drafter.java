@@ -174,6 +174,12 @@ final class Drafter implements AutoCloseable {
     private Draft failure(SqliteException error, DraftWatch watch) {
         var code = error.primaryCode();
         if (code == ResultCodes.NO_MEMORY) return new Draft.OutOfMemory("stopped: " + error.getMessage());
+        if (code == ResultCodes.FULL
+                && isFarFromFull(watch)
+                && original.schema().hasSequences()) {
+            return new Draft.Stopped("stopped: " + error.getMessage()
+                    + ": the disk has room, so check whether a row gives the highest rowid to an AUTOINCREMENT column");
+        }
         if (ResultCodes.lacksRoom(error) || (code == ResultCodes.IO_ERROR && watch.peakBytes() > QUOTA_SUSPECT_BYTES))
             return new Draft.OutOfRoom();
         writer.damage().notice(error);
@@ -182,6 +188,13 @@ final class Drafter implements AutoCloseable {
                 || ResultCodes.suggestsDamage(error)
                 || code == ResultCodes.INTERRUPT;
         return expected ? new Draft.Stopped("stopped: " + error.getMessage()) : Drafts.failure(error);
+    }
+
+    /// Whether the draft can have reached neither its limit of pages nor the end of the disk.
+    private boolean isFarFromFull(DraftWatch watch) {
+        var file = writer.config().databaseFile();
+        var wal = file.resolveSibling(file.getFileName() + "-wal").toFile();
+        return wal.length() + watch.peakBytes() < roomBytes / 4 && new Sequences(writer).diskHasRoom();
     }
 
     // A new page takes its room twice: in the WAL, and in the main file at the next checkpoint.

@@ -27,6 +27,7 @@ final class RequestFunctions implements AutoCloseable {
     private final TimeFunctions timeFunctions;
     private long timeMillis;
     private long seed;
+    private long draws; // of 64 random bits each, within the request
     private long blobBytesMax = Long.MAX_VALUE;
     private @Nullable SplittableRandom random; // made at the first use within a request
 
@@ -37,7 +38,7 @@ final class RequestFunctions implements AutoCloseable {
     /// Puts all of them in place.
     static RequestFunctions install(SqliteConnection writer) {
         var functions = new RequestFunctions(TimeFunctions.install(writer));
-        writer.define("random", 0, false, call -> call.answer(functions.random().nextLong()));
+        writer.define("random", 0, false, call -> call.answer(functions.draw()));
         writer.define("randomblob", 1, false, functions::randomBlob);
         writer.define("current_date", 0, false, call -> call.answer(functions.now(DATE)));
         writer.define("current_time", 0, false, call -> call.answer(functions.now(TIME)));
@@ -64,12 +65,30 @@ final class RequestFunctions implements AutoCloseable {
         timeMillis = requestTimeMillis;
         seed = requestSeed;
         random = null;
+        draws = 0;
         timeFunctions.begin(requestTimeMillis);
     }
 
     /// The functions of time that look at the word `now`, see [TimeFunctions].
     TimeFunctions timeFunctions() {
         return timeFunctions;
+    }
+
+    /// How far the request has come in its random sequence.
+    long draws() {
+        return draws;
+    }
+
+    /// Moves forward to a place that [#draws] has told.
+    void skipTo(long place) {
+        while (draws < place) {
+            var _ = draw();
+        }
+    }
+
+    private long draw() {
+        draws++;
+        return random().nextLong();
     }
 
     private SplittableRandom random() {
@@ -87,15 +106,15 @@ final class RequestFunctions implements AutoCloseable {
         if (size > blobBytesMax) throw new SqliteException(ResultCodes.NO_MEMORY, ValueLimit.exceeded(blobBytesMax));
         var bytes = new byte[(int) Math.max(1, size)];
         random().nextBytes(bytes);
+        draws += Math.ceilDiv(bytes.length, Long.BYTES);
         call.answer(bytes);
     }
 
     /// By RFC 9562, from the seed and the time of the request (E2).
     private String uuid(int version) {
-        var high = random().nextLong();
+        var high = draw();
         if (version == 7) high = (timeMillis << 16) | (high & 0xffff);
-        return new UUID((high & ~0xf000L) | ((long) version << 12), (random().nextLong() >>> 2) | Long.MIN_VALUE)
-                .toString();
+        return new UUID((high & ~0xf000L) | ((long) version << 12), (draw() >>> 2) | Long.MIN_VALUE).toString();
     }
 
     private String now(DateTimeFormatter format) {

@@ -409,6 +409,14 @@ final class Writer implements AutoCloseable {
             connection.run("PRAGMA " + setting + " = OFF");
     }
 
+    /// Takes back all settings that the draft of a request has changed. Not within a transaction.
+    void restoreSettings() {
+        endSettings();
+        for (var pragma : state.pragmas()) {
+            if (!pragma.contains(LikeSetting.NAME) || like.isOn() != state.caseSensitiveLike()) connection.run(pragma);
+        }
+    }
+
     /// Drops all temporary objects, however they hang together: SQLite does so when it is told to keep
     /// them elsewhere. Not within a transaction.
     void dropTemporary() {

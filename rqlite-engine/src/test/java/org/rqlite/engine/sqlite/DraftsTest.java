@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rqlite.api.Request;
 import org.rqlite.api.Statement;
+import org.rqlite.api.StatementResult;
 import org.rqlite.engine.log.LoggedRequest;
 
 /// A draft finds the requests that run away, and leaves nothing behind (S16).
@@ -180,6 +182,55 @@ class DraftsTest {
 
         assertThat(draft(budgeted(before, "ROLLBACK", endsOnlyWithRow))).isInstanceOf(Draft.OutOfBudget.class);
         assertThat(ended(draft(budgeted(before), budgeted(endsOnlyWithRow)))).isEqualTo(1);
+    }
+
+    /// The log is the oracle: the texts after a rollback must meet the same rows, counters and random values.
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "INSERT INTO t VALUES(1)|INSERT OR ROLLBACK INTO u VALUES(NULL)",
+                "INSERT INTO t VALUES(1); INSERT OR ROLLBACK INTO u VALUES(1), (NULL); DELETE FROM t",
+                "INSERT INTO t VALUES(1)|BEGIN; DELETE FROM t|INSERT OR ROLLBACK INTO u VALUES(NULL)|COMMIT",
+                "INSERT OR ROLLBACK INTO u VALUES(random()), (randomblob(9)), (NULL)|INSERT INTO t VALUES(random())|INSERT OR ROLLBACK INTO u VALUES(random() + NULL)",
+                "CREATE TRIGGER g BEFORE DELETE ON t BEGIN SELECT RAISE(ROLLBACK, 'no'); END|DELETE FROM t|DELETE FROM t",
+                "INSERT INTO t VALUES('a' LIKE 'A')|PRAGMA case_sensitive_like = ON|INSERT OR ROLLBACK INTO u VALUES(NULL)"
+            })
+    void s16ARollbackDoesNotTakeEarlierStatementsOutOfTheDraft(String texts) {
+        db.execute("CREATE TABLE u(x NOT NULL)");
+        var look =
+                "INSERT INTO u SELECT json_array(group_concat(x), changes(), last_insert_rowid(), random()) FROM t RETURNING x";
+        var request = budgeted(String.join("|", texts, look, ENDLESS).split("\\|", -1));
+
+        var drafted = ((Draft.OutOfBudget) draft(request)).before();
+
+        var applied = TestEngine.results(db.apply(List.of(request.request())).getFirst());
+        assertThat(TestEngine.timeless(drafted.getLast()))
+                .isInstanceOf(StatementResult.Selected.class)
+                .isEqualTo(applied.get(applied.size() - 2));
+    }
+
+    @Test
+    void aBulkLoadWithManyRollbacksIsNotDraftedAgainForEachOfThem() {
+        db.execute("CREATE TABLE u(x UNIQUE ON CONFLICT ROLLBACK)");
+        var rows = IntStream.range(0, 20_000)
+                .mapToObj(i -> "INSERT INTO u SELECT " + i * 9 / 10)
+                .toArray(String[]::new);
+        var bulk = TestEngine.logged(Request.Kind.EXECUTE, false, rows);
+
+        assertThat(ended(draft(new DraftRequest(bulk, NEVER, Duration.ofMinutes(1), 1L << 40, Optional::empty))))
+                .isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void anAutoincrementThatASkippedRowUsesUpStaysOutOfTheLog(int rollbacks) {
+        db.execute("CREATE TABLE s(id INTEGER PRIMARY KEY AUTOINCREMENT, u UNIQUE)", "INSERT INTO s VALUES(1, 1)");
+        var texts = "DELETE FROM t;" + "INSERT OR ROLLBACK INTO s VALUES(1, 1);".repeat(rollbacks)
+                + "INSERT OR IGNORE INTO s SELECT * FROM (VALUES(9223372036854775807, 1), (NULL, 2)) WHERE NOT EXISTS (SELECT 1 FROM t)";
+
+        assertThat(draft(budgeted(texts.split(";", -1))))
+                .isInstanceOfSatisfying(
+                        Draft.Stopped.class, stop -> assertThat(stop.message()).contains("AUTOINCREMENT"));
     }
 
     @Test
