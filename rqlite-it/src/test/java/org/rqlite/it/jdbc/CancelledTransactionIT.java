@@ -75,15 +75,17 @@ class CancelledTransactionIT {
         assertThat(column(other, VALUES)).containsExactly("old");
     }
 
-    @Test
-    void aCancelledStreamThatIsClosedEarlyIsNotResumed() throws SQLException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCancelledStreamThatIsClosedEarlyIsNotResumed(boolean readOnly) throws SQLException {
+        connection.setReadOnly(readOnly);
         try (var statement = connection.createStatement()) {
             statement.setFetchSize(10);
             assertThat(statement.executeQuery(ENDLESS_ROWS).next()).isTrue();
             Operator.cancelAll(node);
         }
 
-        fails("57014", () -> run(connection, "UPDATE t SET a = 'new'"));
+        fails("57014", () -> column(connection, VALUES));
         fails("25P02", connection::commit);
     }
 

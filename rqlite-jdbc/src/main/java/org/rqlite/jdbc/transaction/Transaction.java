@@ -80,7 +80,7 @@ public final class Transaction {
         for (var sql : call.statements()) steps.add(new Step(sql, call.rowsMax(), Receipt.NONE));
         return resuming(caller, null, at -> {
             // the name follows the last row, which the application may never read (T9)
-            if (streamed && mode != Mode.READ && at.name().isEmpty()) {
+            if (streamed && at.name().isEmpty()) {
                 caller.send(at, List.of(), false);
                 checkReady(at);
             }
