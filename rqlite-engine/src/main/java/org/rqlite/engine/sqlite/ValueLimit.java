@@ -24,6 +24,10 @@ final class ValueLimit {
             "(abs|avg|count|date|datetime|glob|instr|julianday|length|like|octet_length|random|round|sum|time|total"
                     + "|typeof|unixepoch|->>?|jsonb?_extract|json_type|json_valid|unhex)\\(.*");
 
+    // about as large as their first argument, or smaller
+    private static final Pattern KEEPS_SIZE =
+            Pattern.compile("(jsonb?|lower|upper|[lr]?trim|substr|substring|nullif)\\(.*");
+
     private final Map<String, Integer> counts = new HashMap<>(); // of the values that a text holds
     private @Nullable ComputingSchema counted; // the version for which they hold
 
@@ -71,6 +75,8 @@ final class ValueLimit {
         private final Map<Long, Origin> origins = new HashMap<>(); // by register
         private final Map<Long, Long> rootPages = new HashMap<>(); // by cursor
         private final Set<Long> coroutines = new HashSet<>(); // the first may be a long list of rows
+        private final Set<Long> given = new HashSet<>(); // registers that were just filled from the request itself
+        private final Set<Long> parameters = new HashSet<>(); // that have been used
         private int furtherCopies;
         private int most;
         private boolean usesVirtualTable;
@@ -79,7 +85,10 @@ final class ValueLimit {
         private record Origin(long rootPage, long index) {}
 
         void add(Program.Instruction instruction) {
-            switch (instruction.opcode()) {
+            var opcode = instruction.opcode();
+            if (isGiven(opcode, instruction)) return;
+            given.clear();
+            switch (opcode) {
                 case "Function", "PureFunc", "AggStep" -> {
                     if (!SMALL_RESULT.matcher(instruction.text()).matches()) computed.add(instruction.operand(3));
                 }
@@ -103,6 +112,24 @@ final class ValueLimit {
                 default -> {}
             }
             most = Math.max(most, computed.size() + furtherCopies);
+        }
+
+        /// Whether an instruction only passes literals or parameters on, each once. All such values together are no
+        /// larger than the request.
+        private boolean isGiven(String opcode, Program.Instruction instruction) {
+            var output = switch (opcode) {
+                case "String8", "Integer" -> 2;
+                case "Variable" -> parameters.add(instruction.operand(1)) ? 2 : 0;
+                case "Concat" -> given.remove(instruction.operand(1)) && given.remove(instruction.operand(2)) ? 3 : 0;
+                case "Function" ->
+                    given.remove(instruction.operand(2))
+                                    && KEEPS_SIZE.matcher(instruction.text()).matches()
+                            ? 3
+                            : 0;
+                default -> 0;
+            };
+            if (output != 0) given.add(instruction.operand(output));
+            return output != 0;
         }
 
         private void nextRow() {

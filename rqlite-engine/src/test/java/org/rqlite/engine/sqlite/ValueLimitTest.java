@@ -96,6 +96,20 @@ class ValueLimitTest {
     }
 
     @Test
+    void valuesThatComeFromTheRequestDoNotKeepALargeRowOut() {
+        db.execute("ALTER TABLE large ADD n");
+        var cases = IntStream.range(0, COLUMNS)
+                .mapToObj(i -> " WHEN rowid = " + i + " THEN json('" + i + "')")
+                .collect(Collectors.joining());
+        var comparisons = IntStream.range(0, COLUMNS)
+                .mapToObj(i -> " OR b > '%' || " + i + " || '%'")
+                .collect(Collectors.joining());
+
+        assertThat(draft("UPDATE large SET n = CASE" + cases + " END")).isInstanceOf(Draft.Ended.class);
+        assertThat(db.rows("SELECT count(*) FROM large WHERE 0" + comparisons)).containsExactly("1");
+    }
+
+    @Test
     void anOrdinarySchemaIsCheckedAndAlteredWithALargeValue() {
         var columns =
                 IntStream.range(0, COLUMNS).mapToObj(i -> "c" + i + " TEXT").collect(Collectors.joining(", "));
