@@ -290,7 +290,8 @@ final class SchemaFacts {
     }
 
     private boolean hasRowid(String table) {
-        var sql = "SELECT wr FROM pragma_table_list WHERE schema = 'main' AND name = ?";
+        // no table of the user's can hide the function in a schema that does not exist
+        var sql = "SELECT wr FROM rqlite_none.pragma_table_list WHERE schema = 'main' AND name = ?";
         var statement = statements.take(sql);
         try {
             return !statement.execute(new Object[] {table}) || statement.columnLong(0) == 0;

@@ -98,6 +98,20 @@ class BadInputTest {
     }
 
     @Test
+    void aTableThatHidesAPragmaFunctionDoesNotKeepTheWriterFromOpening() throws IOException {
+        var own = Files.createDirectory(folder.resolve("hidden"));
+        try (var plain = LowLevelSqlite.readWrite(TestEngine.config(own).databaseFile())) {
+            plain.run("CREATE TABLE pragma_table_list(a)");
+            plain.run("CREATE INDEX days ON pragma_table_list(date(a))");
+        }
+
+        try (var loaded = TestEngine.open(own)) {
+            assertThat(loaded.execute("INSERT INTO pragma_table_list VALUES(1)"))
+                    .containsExactly(executed(1, 1));
+        }
+    }
+
+    @Test
     void tooManyParametersAreRefused() {
         var places = new StringBuilder("SELECT 1 WHERE 1 IN (?");
         places.append(",?".repeat(250_000)).append(')');
