@@ -90,6 +90,11 @@ final class SchemaFacts {
         return !virtualTables.isEmpty();
     }
 
+    boolean isVirtual(String table) {
+        refresh();
+        return virtualTables.stream().anyMatch(virtual -> virtual.name().equalsIgnoreCase(table));
+    }
+
     List<VirtualTable> virtualTableList() {
         refresh();
         return List.copyOf(virtualTables);

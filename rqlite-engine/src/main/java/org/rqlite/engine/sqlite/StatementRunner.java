@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.rqlite.api.Exact;
 import org.rqlite.api.StatementResult;
@@ -26,6 +27,7 @@ final class StatementRunner {
     // decides by the whole table set, not by what this connection happened to ask before
     private static final String OPTIMIZE = "PRAGMA optimize(0x10012)";
 
+    private static final Pattern PLAIN_INSERT = Pattern.compile("(?i)\\s*INSERT\\s+INTO\\b");
     private static final Failed PAGES =
             new Failed(1, "dbstat is not supported in writes: it differs from node to node");
 
@@ -99,7 +101,7 @@ final class StatementRunner {
         var imitated = drafting.imitate(statement);
         if (imitated.isPresent()) return imitated.get();
         var rowidBefore = writer.counters().lastInsertId();
-        var guards = statement.verb().changesRows() && (mode.guarded() || pendingTermsMayShow());
+        var guards = statement.verb().changesRows() && (mode.guarded() || pendingTermsMayShow(statement));
         var result = guards ? guarded(statement, values, mode) : unguarded(statement, values, mode);
         if (!writer.undoesFailures()
                 || !statement.verb().changesRows()
@@ -110,10 +112,21 @@ final class StatementRunner {
 
     /// Whether a full-text table must write its pending terms before the counters are set, and not within
     /// the statement. FTS5 moves only `changes()`; FTS3 and FTS4 also move the rowid that the client is told.
-    private boolean pendingTermsMayShow() {
+    private boolean pendingTermsMayShow(SqlStatement statement) {
         return writer.undoesFailures()
                 && writer.schema().virtualTables()
-                && (writer.counters().areVisible() || writer.schema().hasFts3());
+                && (writer.counters().areVisible() || (writer.schema().hasFts3() && !setsRowidLast(statement)));
+    }
+
+    /// Whether a statement sets the rowid after any pending terms are written. A savepoint for each row would
+    /// make a bulk load of a full-text table four times slower.
+    private boolean setsRowidLast(SqlStatement statement) {
+        return exact == null
+                && PLAIN_INSERT.matcher(statement.text()).lookingAt()
+                && statement
+                        .target()
+                        .filter(target -> writer.schema().isVirtual(target.table()))
+                        .isPresent();
     }
 
     private StatementResult unguarded(SqlStatement statement, @Nullable Object[] values, Mode mode) {
