@@ -40,6 +40,7 @@ class OracleIT {
             do {
                 difference(node, seed++).ifPresent(failures::add);
             } while (System.nanoTime() - begun < duration.toNanos() && failures.size() < FAILURES_MAX && node.ready());
+            if (!node.ready()) failures.add("the node is not ready after -Drqlite.seed=" + (seed - 1));
         }
 
         System.out.printf("OracleIT: seed=%d programs=%d %s failed=%d%n", first, seed - first, counts, failures.size());
