@@ -124,13 +124,14 @@ final class DraftRunner implements StatementRunner.Drafting {
             var text = request.statements().get(i);
             if (text.sql().isEmpty()) continue;
             writer.steps().begin(request.stepBudget());
-            var rollbacksBefore = rollbacks;
+            var wasWhole = !restarted;
             var ends = request.transaction() && scripts.script(text.sql()).endsTransaction();
             if (!watched(i, watch, () -> ends ? RequestRunner.ENDS_TRANSACTION : texts.run(text, request.kind(), mode)))
                 return false;
             spoiled |= writer.needsUndo() || writer.refusal().isPresent();
             failed = request.stopsAtFailure() && results.getLast() instanceof StatementResult.Failed;
-            var repeats = rollbacks != rollbacksBefore
+            var repeats = wasWhole
+                    && restarted
                     && !failed
                     && !last
                     && i + 1 < request.statements().size();

@@ -210,6 +210,13 @@ class DraftsTest {
     }
 
     @Test
+    void settingForeignKeysIsNotTakenForARollback() {
+        var draft = draft(budgeted("PRAGMA foreign_keys = OFF; BEGIN; INSERT INTO nowhere VALUES(1)", "ROLLBACK"));
+
+        assertThat(ended(draft)).isEqualTo(1);
+    }
+
+    @Test
     void aBulkLoadWithManyRollbacksIsNotDraftedAgainForEachOfThem() {
         db.execute("CREATE TABLE u(x UNIQUE ON CONFLICT ROLLBACK)");
         var rows = IntStream.range(0, 20_000)
