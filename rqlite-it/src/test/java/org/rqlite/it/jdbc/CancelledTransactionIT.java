@@ -85,7 +85,7 @@ class CancelledTransactionIT {
             Operator.cancelAll(node);
         }
 
-        fails("57014", () -> column(connection, VALUES));
+        fails("57014", () -> run(connection, readOnly ? VALUES : "UPDATE t SET a = 'new'"));
         fails("25P02", connection::commit);
     }
 
