@@ -71,6 +71,25 @@ class RemovalAndStepDownTest {
 
     @Tag("alone")
     @Test
+    void aStepDownForASilentOrLaggingNodeIsRefusedPromptly() {
+        var leader = cluster.awaitLeader();
+        var silent = other(leader);
+        cluster.isolate(silent);
+
+        // first it is only silent, then it also lacks the entry of the first attempt
+        for (var attempt = 0; attempt < 2; attempt++) {
+            var start = System.nanoTime();
+            assertThatThrownBy(() -> leader.store().services().cluster().stepDown(Optional.of(silent.id), WAIT))
+                    .isInstanceOf(RefusedException.class)
+                    .hasMessageStartingWith(
+                            "node %s does not answer or lags behind, so node %s stays the leader",
+                            silent.id, leader.id);
+            assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(3));
+        }
+    }
+
+    @Tag("alone")
+    @Test
     void aHandOverThatCannotBeEndsWithItsTimeout() {
         var leader = cluster.awaitLeader();
         cluster.isolate(leader);

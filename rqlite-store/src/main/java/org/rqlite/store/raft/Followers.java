@@ -3,11 +3,9 @@ package org.rqlite.store.raft;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 
@@ -37,16 +35,6 @@ final class Followers {
             followers.add(new Follower(peer.getId().getId().toStringUtf8(), match, peer.getLastRpcElapsedTimeMs()));
         }
         return followers;
-    }
-
-    /// The voter that would lose least by leading: of those that answer, the one whose log is longest.
-    static Optional<String> mostUpToDateVoter(RaftServer.Division division, Members members) {
-        return of(division).stream()
-                .filter(follower -> members.voters().contains(follower.id()))
-                .max(Comparator.<Follower>comparingLong(Follower::matchIndex)
-                        .thenComparing(
-                                Comparator.comparingLong(Follower::silentMillis).reversed()))
-                .map(Follower::id);
     }
 
     static Map<String, Duration> silences(RaftServer.Division division) {

@@ -4,7 +4,6 @@ package org.rqlite.store.raft;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -68,27 +67,12 @@ final class MembershipChanges {
         change(server, group, current, voters, learners, timeout);
     }
 
-    /// Hands leadership over.
-    ///
-    /// @param successor the most up-to-date voter if empty
-    void transfer(RaftServer server, Group group, Optional<String> successor, Duration timeout)
-            throws MembershipException {
-        if (!group.division().getInfo().isLeader()) throw new MembershipException(Kind.NOT_LEADER, "not leader");
-        var members = group.members();
-        var heir = successor.or(() -> Followers.mostUpToDateVoter(group.division(), members));
-        if (heir.isEmpty()) throw new MembershipException(Kind.REFUSED, "cannot find peer"); // as rqlite says it
-        if (heir.get().equals(peerId.toString())) return;
-        if (!members.voters().contains(heir.get()))
-            throw new MembershipException(Kind.REFUSED, "node " + heir.get() + " is not a voter");
+    /// Hands leadership over to another voter.
+    void transfer(Group group, String successor, Duration timeout) throws MembershipException {
         var request = new TransferLeadershipRequest(
-                self,
-                peerId,
-                group.id(),
-                numbers.incrementAndGet(),
-                RaftPeerId.valueOf(heir.get()),
-                timeout.toMillis());
+                self, peerId, group.id(), numbers.incrementAndGet(), RaftPeerId.valueOf(successor), timeout.toMillis());
         try {
-            await(server.transferLeadershipAsync(request), timeout.plusSeconds(1));
+            await(group.division().getRaftServer().transferLeadershipAsync(request), timeout.plusSeconds(1));
         } catch (java.io.IOException e) {
             throw failure(e);
         }

@@ -17,7 +17,6 @@ import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.jspecify.annotations.Nullable;
 import org.rqlite.api.Halt;
-import org.rqlite.engine.log.Entry;
 import org.rqlite.security.Tls;
 import org.rqlite.store.apply.Applied;
 import org.rqlite.store.apply.AppliedDatabase;
@@ -334,30 +333,11 @@ public final class RaftNode implements AutoCloseable {
     /// Hands leadership over. On the leader. Writes that come meanwhile wait, then are refused as certainly not
     /// written.
     ///
-    /// @param successor a voter; the most up-to-date one if empty
+    /// @param successor a voter; any that keeps up if empty. One that is silent or lags behind is refused.
     /// @param timeout longest wait
     /// @throws MembershipException if it did not come about
     public void transferTo(Optional<String> successor, Duration timeout) throws MembershipException {
-        var group = leading();
-        learnHowFarAllAre(group);
-        proposer.hold(); // nothing is in flight then, so nothing is of unknown fate (S9)
-        try {
-            Polling.until(() -> !proposer.hasEntriesInFlight(), REPLICATION_WAIT);
-            changes.transfer(server.server(), group, successor, timeout);
-        } finally {
-            if (!isLeader()) proposer.giveUp("leadership was handed over");
-            proposer.release();
-        }
-    }
-
-    /// Ratis learns how far a follower is from its answers to entries alone, and hands over to nobody of whom it does
-    /// not know: to none that has restarted while nothing was written.
-    private void learnHowFarAllAre(Group group) {
-        var record = applied().record();
-        if (record.isEmpty() || Followers.of(group.division()).stream().allMatch(one -> one.matchIndex() >= 0)) return;
-        proposer.propose(new Entry.LevelRaised(record.get().featureLevel())); // changes nothing
-        Polling.until(
-                () -> Followers.of(group.division()).stream().allMatch(one -> one.matchIndex() >= 0), REPLICATION_WAIT);
+        new HandOver(config, proposer, apply, changes).to(successor, leading(), timeout);
     }
 
     /// Tells a follower at once how far the log is committed, if it does not know: somebody there waits for it.
