@@ -299,6 +299,8 @@ scenario("an operator verifies, hands over, and removes a killed leader", "", as
   await sees(page, "If one more voter fails");
   await sees(page.getByLabel("Leader changes").locator("dd").first(), new RegExp(`^(?!${id}).* leads`));
   await screenshot(page, "cluster-killed-leader");
+  await confirm(page, `Remove node ${third.id}`, "Remove");
+  await sees(page, new RegExp(`cannot remove node ${third.id}: node ${id} at \\S+ does not answer`));
   await confirm(page, `Remove node ${id}`, "Remove");
   await page.getByLabel(`Node ${id}`, { exact: true }).waitFor({ state: "detached" });
 

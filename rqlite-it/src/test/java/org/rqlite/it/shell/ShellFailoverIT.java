@@ -48,6 +48,7 @@ class ShellFailoverIT {
 
             assertThat(third.query("SELECT a FROM t", ReadLevel.LINEARIZABLE))
                     .containsExactly(List.of("before"), List.of("after"));
+            terminal.enter(".remove " + third.id()).await("cannot remove node 3: node 1 at " + first.raft());
             terminal.enter(".remove " + first.id())
                     .enter(".stepdown")
                     .enter(".nodes")

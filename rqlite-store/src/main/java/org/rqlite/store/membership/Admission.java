@@ -120,8 +120,7 @@ final class Admission {
         if (known.isPresent() && raft.members().contains(member.id())) return known(from, known.get());
         if (from.cluster().isEmpty()) return new Answer.Done(); // it makes its group now and asks again
         book.note(from);
-        if (!changes.announce(member)) return notLeader();
-        changes.untilNoConflict(CHANGE, left -> raft.add(member.id(), voter, left));
+        changes.add(member, CHANGE);
         counters.joined();
         LOG.log(
                 Level.INFO,

@@ -71,7 +71,9 @@ public final class ClusterMembership implements Formation, AutoCloseable {
                 System::nanoTime);
         this.founding = founding;
         var callers = new Callers(self, introductions);
-        var changes = new Changes(raft, split(random));
+        var terms = new Terms(parts.client(), book, self::cluster, parts.record());
+        var majority = new MajorityCheck(self.id(), raft, book, terms);
+        var changes = new Changes(raft, majority, split(random));
         this.announcing = new Announcing(self, founding, listed, callers, parts.client());
         this.joining = new Joining(
                 self, founding, book, listed, parts.client(), introductions, () -> knowsLeader() && isMember());
@@ -86,7 +88,7 @@ public final class ClusterMembership implements Formation, AutoCloseable {
                 lost,
                 new JoinCounters(parts.metrics()),
                 new ExtensionCheck(self, raft, parts.client()));
-        this.removals = new RemovalAndStepDown(self, raft, book, parts.client(), changes);
+        this.removals = new RemovalAndStepDown(self, raft, book, parts.client(), changes, majority);
         this.membership = new RecordKeeper(self, founding, book, admission::isUnderWay);
         this.wishes = new MemberWishes(self, book, parts.client());
         this.watch = new LeaderWatch(self, book);

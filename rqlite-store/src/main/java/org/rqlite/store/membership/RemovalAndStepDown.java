@@ -37,6 +37,7 @@ final class RemovalAndStepDown {
     private final AddressBook book;
     private final PeerClient client;
     private final Changes changes;
+    private final MajorityCheck majority;
     private volatile Optional<Dismissal> dismissal = Optional.empty();
 
     /// That this node was told to be a member no more.
@@ -44,12 +45,14 @@ final class RemovalAndStepDown {
     /// @param leader whom it knew then; only members hear of another
     private record Dismissal(Optional<String> leader) {}
 
-    RemovalAndStepDown(Self self, RaftNode raft, AddressBook book, PeerClient client, Changes changes) {
+    RemovalAndStepDown(
+            Self self, RaftNode raft, AddressBook book, PeerClient client, Changes changes, MajorityCheck majority) {
         this.self = self;
         this.raft = raft;
         this.book = book;
         this.client = client;
         this.changes = changes;
+        this.majority = majority;
     }
 
     /// Removes a member, through the leader wherever it is.
@@ -60,8 +63,12 @@ final class RemovalAndStepDown {
         var deadline = System.nanoTime() + timeout.toNanos();
         var id = idOf(name);
         if (raft.members().isLoneVoter(id)) throw new RefusedException(LAST_VOTER);
-        // no leader removes itself, its successor does
-        if (raft.leaderId().equals(Optional.of(id))) stepDown(Optional.empty(), timeout);
+        if (raft.leaderId().equals(Optional.of(id))) {
+            // No leader removes itself, its successor does. A removal that it would refuse leaves the leader in office.
+            var objection = majority.againstRemoving(id);
+            if (objection.isPresent()) throw new RefusedException(objection.get());
+            stepDown(Optional.empty(), timeout);
+        }
         throughLeader(new Question.Remove(id), deadline);
     }
 

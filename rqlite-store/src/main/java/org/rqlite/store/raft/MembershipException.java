@@ -19,7 +19,11 @@ public final class MembershipException extends Exception {
 
     private final Kind kind;
 
-    MembershipException(Kind kind, String message) {
+    /// Says what happened.
+    ///
+    /// @param kind what the caller may do about it
+    /// @param message cause and cure; lower case, no full stop
+    public MembershipException(Kind kind, String message) {
         super(message);
         this.kind = kind;
     }
