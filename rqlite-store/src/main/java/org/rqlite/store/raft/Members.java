@@ -72,6 +72,14 @@ public record Members(
         return voters.equals(alone) && (previousVoters.isEmpty() || previousVoters.equals(alone));
     }
 
+    /// Whether the node is the one that is being added or removed, and every majority with it is a majority without it
+    /// too. That is so if the voters are an even number with it.
+    boolean isSurplus(String id) {
+        if (!changing() || voters.contains(id) == previousVoters.contains(id)) return false;
+        return Math.abs(voters.size() - previousVoters.size()) == 1
+                && Math.max(voters.size(), previousVoters.size()) % 2 == 0;
+    }
+
     /// The nodes that one node asks for votes.
     Set<String> otherVoters(String id) {
         var ids = new HashSet<>(voters);

@@ -426,7 +426,11 @@ public final class RaftNode implements AutoCloseable {
                             },
                             resolver,
                             filter,
-                            List.of(new EarlyElectionCalls(election), batching, new ForcedConfirmations(state)),
+                            List.of(
+                                    new TransitionVoteCalls(new TransitionVotes(config.nodeId(), state)),
+                                    new EarlyElectionCalls(election),
+                                    batching,
+                                    new ForcedConfirmations(state)),
                             parts.peers().service(),
                             appenders,
                             () -> apply.clean().index(),

@@ -33,6 +33,7 @@ final class FollowerOfTest implements AutoCloseable {
 
     private static final String APPEND = "ratis.grpc.RaftServerProtocolService/appendEntries";
 
+    final LocalRaftState state = new LocalRaftState(ID, new AppliedState(Applied.NONE));
     final GroupServer server;
     final List<String> applied = new CopyOnWriteArrayList<>();
 
@@ -56,7 +57,7 @@ final class FollowerOfTest implements AutoCloseable {
         server = GroupServer.start(
                 new GroupServer.Parts(
                         ClientId.randomId(),
-                        new LocalRaftState(ID, new AppliedState(Applied.NONE)),
+                        state,
                         _ -> new Applying(),
                         resolver,
                         new RaftCallFilter(ID, Optional::empty, (_, _) -> {}),
