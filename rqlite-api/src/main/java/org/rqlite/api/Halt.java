@@ -28,7 +28,8 @@ public interface Halt {
         DEFECT,
         /// This node's database differs from those of the majority; the next start fetches another.
         DIFFERENT,
-        /// The registry through which nodes find each other names another cluster than this node's (K4).
+        /// The registry through which nodes find each other names another cluster than this node's (K4), or the
+        /// node runs on a copy of a member's data directory (S23).
         OTHER_CLUSTER
     }
 }

@@ -93,7 +93,11 @@ final class RaftMember {
             var engine = SqliteEngine.open(EngineConfig.of(databaseFolder.databaseFile()), state);
             var database = new StubbornDatabase(new SqliteDatabase(engine, databaseFolder));
             var peers = new RaftNode.Peers(
-                    NoPeers.SERVICE, peer -> cluster.address(id, peer), this::fetch, Optional.empty());
+                    NoPeers.SERVICE,
+                    NoPeers.GREETINGS,
+                    peer -> cluster.address(id, peer),
+                    this::fetch,
+                    Optional.empty());
             var counters = new RaftCounters(new Metrics());
             var node = RaftNode.start(
                     new RaftNode.Parts(

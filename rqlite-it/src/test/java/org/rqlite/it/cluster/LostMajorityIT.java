@@ -19,7 +19,7 @@ class LostMajorityIT {
     @TempDir
     Path folder;
 
-    private static void recover(TestNode node) throws Exception {
+    static void recover(TestNode node) throws Exception {
         var command =
                 List.of(TestNode.launcher().toString(), "recover", node.data().toString());
         var process = new ProcessBuilder(command).inheritIO().start();

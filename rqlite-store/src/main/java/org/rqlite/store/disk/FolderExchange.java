@@ -14,7 +14,7 @@ public record FolderExchange(Path data) {
     private static final String REPLACED = "replaced-";
     private static final String NODE_FILE = "node.json"; // comes first: with it the new node counts
     private static final List<String> OTHERS =
-            List.of("db", "raft", "founding", "addresses", "changes", RejoinFile.NAME);
+            List.of("db", "raft", "founding", "addresses", "changes", RejoinFile.NAME, CopyMark.NAME);
     // rqlite's own, of its versions 7 to 10: going back to it is then a matter of moving them back
     private static final List<String> OF_RQLITE = List.of(
             "raft.db",

@@ -16,6 +16,7 @@ import org.rqlite.store.StoreException;
 import org.rqlite.store.damage.Damage;
 import org.rqlite.store.damage.FolderChecks;
 import org.rqlite.store.damage.KnownCluster;
+import org.rqlite.store.disk.CopyMark;
 import org.rqlite.store.disk.StoppedDatabase;
 import org.rqlite.store.membership.LostMajority;
 import org.rqlite.store.peer.Question;
@@ -44,6 +45,8 @@ public record Checkup(Path dataFolder, String nodeId, String address, PeerSecuri
     /// @throws IOException if the directory cannot be read
     public List<Problem> start(boolean foreignKeys) throws IOException {
         try {
+            var copy = new CopyMark(dataFolder).refusal();
+            if (copy.isPresent()) return List.of(new Problem(true, copy.get(), ""));
             var checks = new FolderChecks(dataFolder);
             var cluster = KnownCluster.read(dataFolder, nodeId, address);
             var damage = checks.damage();

@@ -20,22 +20,51 @@ import org.rqlite.store.peer.Greeting;
 /// (S3), so that a cluster whose addresses have all changed finds a quorum before it has a leader.
 ///
 /// An announcement counts for the life of a disk that made it: who comes under a known id with another disk does not
-/// get that node's messages (S1). Any thread may call.
+/// get that node's messages (S1). A member gets another address only after a check, because a copy of its disk
+/// announces
+/// itself in the same way (S23). Any thread may call.
 public final class AddressBook {
     private static final int NODES_MAX = 1024; // (I10)
     private static final int TOLD_MAX = 256;
 
     private final Supplier<Optional<UUID>> cluster;
     private final Supplier<Optional<ReplicatedRecord>> record;
+    private final Moves moves;
     private final Map<Identity, Heard> heard = new HashMap<>(); // guarded by this
+    private volatile Runnable moved = () -> {};
 
     /// An empty book.
     ///
     /// @param cluster of this node: announcements of another are ignored (I6)
     /// @param record as applied here
-    public AddressBook(Supplier<Optional<UUID>> cluster, Supplier<Optional<ReplicatedRecord>> record) {
+    /// @param moves decides on the new addresses of members
+    public AddressBook(Supplier<Optional<UUID>> cluster, Supplier<Optional<ReplicatedRecord>> record, Moves moves) {
         this.cluster = cluster;
         this.record = record;
+        this.moves = moves;
+    }
+
+    /// A member that is announced at another address than the book has.
+    ///
+    /// @param from the address in the book
+    /// @param to the announced one
+    /// @param isLatest whether no later start of the member is known
+    /// @param isFirstHand whether the node at the new address has said so itself
+    public record Move(Identity who, String from, String to, boolean isLatest, boolean isFirstHand) {}
+
+    /// Decides whether a member has moved.
+    @FunctionalInterface
+    public interface Moves {
+        /// Begins a check, or does nothing: announcements are repeated. Must not block.
+        ///
+        /// @param move what was announced
+        /// @param accept puts the new address into the book; may block on the disk
+        void check(Move move, Runnable accept);
+    }
+
+    /// Says who is told when a check has given a member a new address.
+    void whenMoved(Runnable listener) {
+        moved = listener;
     }
 
     /// What is known of one node.
@@ -60,6 +89,20 @@ public final class AddressBook {
         if (greeting.cluster().isEmpty() || !greeting.cluster().equals(cluster.get())) return false;
         var member = greeting.member();
         return put(identity(member), greeting.starts(), member.raftAddress(), member.apiUrl(), Optional.of(greeting));
+    }
+
+    /// Whether a caller is where the book has it, or is no member. If not, its new address is checked. Does not block.
+    ///
+    /// @param greeting of a call or an answer
+    /// @return false for a copy, and for a member whose move is not confirmed yet
+    public boolean accepts(Greeting greeting) {
+        var member = greeting.member();
+        var isElsewhere = greeting.cluster().equals(cluster.get())
+                && addressOfMember(identity(member))
+                        .filter(address -> !address.equals(member.raftAddress()))
+                        .isPresent();
+        if (isElsewhere) note(greeting);
+        return !isElsewhere;
     }
 
     /// Takes down an announcement that was passed on.
@@ -173,12 +216,38 @@ public final class AddressBook {
     private synchronized boolean put(
             Identity who, long starts, String raftAddress, String apiUrl, Optional<Greeting> greeting) {
         var before = heard.get(who);
-        if (before != null && before.starts() > starts) return false;
+        var isLatest = before == null || before.starts() <= starts;
+        var other = addressOfMember(who).filter(address -> !address.equals(raftAddress));
+        if (other.isPresent()) {
+            var move = new Move(who, other.get(), raftAddress, isLatest, greeting.isPresent());
+            if (move.isFirstHand() || (isLatest && starts > 0))
+                moves.check(move, () -> accept(move, starts, apiUrl, greeting));
+            return false;
+        }
+        if (!isLatest) return false;
         if (before == null && heard.size() >= NODES_MAX && recorded(who.id()).isEmpty()) return false;
-        var known = before == null ? Optional.<Greeting>empty() : before.greeting();
+        write(who, starts, raftAddress, apiUrl, greeting);
+        return before == null || !before.raftAddress().equals(raftAddress);
+    }
+
+    private void accept(Move move, long starts, String apiUrl, Optional<Greeting> greeting) {
+        synchronized (this) {
+            if (!addressOfMember(move.who()).equals(Optional.of(move.from()))) return; // the check is out of date
+            write(move.who(), starts, move.to(), apiUrl, greeting);
+        }
+        moved.run();
+    }
+
+    private void write(Identity who, long starts, String raftAddress, String apiUrl, Optional<Greeting> greeting) {
+        var known = Optional.ofNullable(heard.get(who)).flatMap(Heard::greeting);
         var recordedThen = recorded(who.id()).map(Member::raftAddress);
         heard.put(who, new Heard(starts, raftAddress, apiUrl, greeting.or(() -> known), recordedThen));
-        return before == null || !before.raftAddress().equals(raftAddress);
+    }
+
+    private Optional<String> addressOfMember(Identity who) {
+        return recorded(who.id())
+                .filter(member -> identity(member).equals(who))
+                .map(member -> current(member).raftAddress());
     }
 
     private Optional<Member> recorded(String id) {

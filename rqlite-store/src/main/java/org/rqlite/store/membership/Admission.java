@@ -15,6 +15,7 @@ import org.rqlite.store.peer.Answer;
 import org.rqlite.store.peer.Greeting;
 import org.rqlite.store.raft.MembershipException;
 import org.rqlite.store.raft.RaftNode;
+import org.rqlite.store.wait.Polling;
 
 /// The leader's side of JOIN: looks at who wants to join, and makes it a member (Ongaro §4).
 ///
@@ -24,6 +25,7 @@ import org.rqlite.store.raft.RaftNode;
 final class Admission {
     private static final System.Logger LOG = System.getLogger(Admission.class.getName());
     private static final Duration TURN = Duration.ofSeconds(15);
+    private static final Duration MOVE = MoveCheck.ANSWER_MAX.plusSeconds(2);
     private static final Duration CHANGE = Duration.ofSeconds(30);
 
     private final Self self;
@@ -77,8 +79,10 @@ final class Admission {
         var record = raft.applied().record();
         if (!raft.isReadyLeader() || record.isEmpty()) return notLeader();
         announcing.warnOfExpect(from);
-        var misfit =
-                misfit(from, record.get()).or(() -> callers.unreachable(from)).or(() -> extensions.misfit(from));
+        var misfit = misfit(from, record.get())
+                .or(() -> callers.unreachable(from))
+                .or(() -> copy(from))
+                .or(() -> extensions.misfit(from));
         if (misfit.isPresent()) return refused(from, misfit.get());
         try {
             if (!turn.tryLock(TURN.toMillis(), TimeUnit.MILLISECONDS)) {
@@ -165,6 +169,14 @@ final class Admission {
         }
         var mayDiffer = record.featureLevel() >= Entry.ForeignKeysSet.LEVEL; // it changes node by node
         return callers.misfit(from, mayDiffer ? from.foreignKeys() : record.foreignKeysFlag());
+    }
+
+    /// A member that comes from another address waits until the book has looked at its old one (S23).
+    private Optional<String> copy(Greeting from) {
+        if (Polling.until(() -> book.accepts(from), MOVE)) return Optional.empty();
+        var id = from.member().id();
+        return Optional.of("node %s still answers at %s: a copy of its data directory cannot join"
+                .formatted(id, book.addressOf(id).orElse("its address")));
     }
 
     private Answer notLeader() {

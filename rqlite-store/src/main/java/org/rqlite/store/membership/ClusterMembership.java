@@ -58,6 +58,7 @@ public final class ClusterMembership implements Formation, AutoCloseable {
     private final Reaper reaper;
     private final Comeback comeback;
     private final AddressFile addresses;
+    private final CopyCheck copies;
     private final Greeter greeter;
 
     private ClusterMembership(Parts parts, FoundingHost founding, ListedNodes listed, RandomGenerator random) {
@@ -96,6 +97,8 @@ public final class ClusterMembership implements Formation, AutoCloseable {
         this.reaper = new Reaper(parts, changes);
         this.comeback = new Comeback(parts, this::joinThrough);
         this.addresses = new AddressFile(self.dataFolder());
+        this.copies = parts.copies();
+        book.whenMoved(this::addressesChanged);
         this.greeter = new Greeter(
                         self,
                         book,
@@ -106,13 +109,14 @@ public final class ClusterMembership implements Formation, AutoCloseable {
                         split(random),
                         parts.halt())
                 .start();
-        addresses.addresses().forEach(greeter::target);
+        greeter.targetUntilLed(addresses.addresses());
     }
 
     /// What a node's dealings need.
     ///
     /// @param self this node
     /// @param book of addresses, shared with the consensus layer
+    /// @param copies has let the node start
     /// @param record as the log leaves it, applied or not
     /// @param raft the consensus layer, started
     /// @param client calls other nodes; closed by the caller, after this
@@ -123,6 +127,7 @@ public final class ClusterMembership implements Formation, AutoCloseable {
     public record Parts(
             Self self,
             AddressBook book,
+            CopyCheck copies,
             Supplier<Optional<ReplicatedRecord>> record,
             RaftNode raft,
             ReadIndex readIndex,
@@ -334,7 +339,7 @@ public final class ClusterMembership implements Formation, AutoCloseable {
     /// @return empty for questions about the log and the disk
     public Optional<Answer> answer(Greeting from, Question question) {
         if (book.note(from)) addressesChanged();
-        lost.note(from);
+        if (book.accepts(from)) lost.note(from);
         return switch (question) {
             case Question.Join(var voter) -> Optional.of(admission.answer(from, voter));
             case Question.Wishes _ -> Optional.of(new Answer.WishesAre(self.wishes()));
@@ -364,17 +369,21 @@ public final class ClusterMembership implements Formation, AutoCloseable {
         membership.warnOfForeignKeys(raft);
         membership.tend(raft);
         reaper.look();
+        copies.look(raft);
     }
 
     /// Greets no more, takes no more steps of a founding. May be called twice.
     @Override
     public void close() {
+        copies.close();
         greeter.close();
         founding.close();
     }
 
     private void greeted(Heard heard) {
+        if (!book.accepts(heard.from())) return;
         lost.note(heard.from());
+        copies.heard(heard);
         if (!removals.isDismissed()) comeback.heard(heard);
     }
 

@@ -40,6 +40,7 @@ final class Greeter implements AutoCloseable {
     private final LinkedHashSet<String> targets = new LinkedHashSet<>(); // guarded by itself
     private final Set<String> strangers = new LinkedHashSet<>(); // guarded by itself: named once
     private final Thread thread;
+    private volatile List<String> remembered = List.of();
     private volatile boolean closed;
 
     /// @param answered told of each node that answers
@@ -83,6 +84,13 @@ final class Greeter implements AutoCloseable {
         }
     }
 
+    /// Greets these addresses, too, until a leader is known. After that the members are where the book says, and
+    /// whoever
+    /// is at their former addresses must not take this node for one that has moved (S23).
+    void targetUntilLed(List<String> addresses) {
+        remembered = List.copyOf(addresses);
+    }
+
     @Override
     public void close() {
         closed = true;
@@ -99,6 +107,7 @@ final class Greeter implements AutoCloseable {
         var wasKnown = false;
         try {
             while (!closed && !halt.isShut()) {
+                if (wasKnown) remembered = List.of();
                 var alone = self.member().raftAddress().equals(StoreConfig.Addresses.NOWHERE);
                 if (self.cluster().isPresent() && !alone) greetAll();
                 var known = knowsLeader.getAsBoolean();
@@ -125,6 +134,7 @@ final class Greeter implements AutoCloseable {
 
     private List<String> addresses() {
         var all = new LinkedHashSet<>(book.addresses());
+        all.addAll(remembered);
         synchronized (targets) {
             all.addAll(targets);
         }

@@ -27,6 +27,7 @@ import org.rqlite.store.apply.KeySlots;
 import org.rqlite.store.apply.StateMachine;
 import org.rqlite.store.apply.UploadFile;
 import org.rqlite.store.disk.VoteFolder;
+import org.rqlite.store.peer.RaftGreetings;
 import org.rqlite.store.propose.NotAppendedException;
 import org.rqlite.store.propose.Proposer;
 import org.rqlite.store.snapshot.FollowerCatchUp;
@@ -82,7 +83,8 @@ public final class RaftNode implements AutoCloseable {
                 () -> apply.applied().at().index(),
                 () -> apply.told().index());
         var redials = new Redials();
-        this.resolver = PeerResolver.register(parts.peers().addressOf(), new VoteGuard(this::votes), redials);
+        this.resolver = PeerResolver.register(
+                parts.peers().addressOf(), parts.peers().greetings(), new VoteGuard(this::votes), redials);
         resolver.whenDead(halt);
         this.appenders = new Appenders(config.nodeId(), config.times().commitTimeout());
         this.election = new EarlyElection(config, state, resolver.threads());
@@ -124,11 +126,13 @@ public final class RaftNode implements AutoCloseable {
     /// How other nodes are reached.
     ///
     /// @param service served at the port beside the log
+    /// @param greetings go with the calls of the log
     /// @param addressOf `host:port` of a node by its id, asked at each connection, from any thread
     /// @param fetcher pulls a snapshot
     /// @param tls with which they are dialed
     public record Peers(
             NodeService service,
+            RaftGreetings greetings,
             Function<String, Optional<String>> addressOf,
             SnapshotFetcher fetcher,
             Optional<Tls> tls) {}
@@ -430,7 +434,8 @@ public final class RaftNode implements AutoCloseable {
                                     new TransitionVoteCalls(new TransitionVotes(config.nodeId(), state)),
                                     new EarlyElectionCalls(election),
                                     batching,
-                                    new ForcedConfirmations(state)),
+                                    new ForcedConfirmations(state),
+                                    parts.peers().greetings()),
                             parts.peers().service(),
                             appenders,
                             () -> apply.clean().index(),

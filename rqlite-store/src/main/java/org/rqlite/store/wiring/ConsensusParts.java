@@ -10,10 +10,13 @@ import org.rqlite.store.apply.SqliteDatabase;
 import org.rqlite.store.change.ChangeTransfer;
 import org.rqlite.store.disk.DatabaseFolder;
 import org.rqlite.store.membership.AddressBook;
+import org.rqlite.store.membership.CopyCheck;
+import org.rqlite.store.membership.MoveCheck;
 import org.rqlite.store.membership.Self;
 import org.rqlite.store.peer.PeerClient;
 import org.rqlite.store.peer.PeerLimits;
 import org.rqlite.store.peer.PeerService;
+import org.rqlite.store.peer.RaftGreetings;
 import org.rqlite.store.raft.LocalRaftState;
 import org.rqlite.store.raft.LoggedRecord;
 import org.rqlite.store.raft.RaftConfig;
@@ -29,12 +32,14 @@ import org.rqlite.store.verify.HashedPieces;
 ///
 /// @param logged the members as the log names them
 /// @param book the addresses of the other nodes
+/// @param copies stops this node if it is a copy
 /// @param handler answers other nodes
 /// @param pieces the hashes that log entries asked for
 record ConsensusParts(
         Self self,
         LoggedRecord logged,
         AddressBook book,
+        CopyCheck copies,
         PeerRequestHandler handler,
         PeerClient client,
         PeerService service,
@@ -52,16 +57,19 @@ record ConsensusParts(
         var applied = new AppliedState(parts.recovered(), parts.changes());
         var state = new LocalRaftState(self.id(), applied);
         var logged = new LoggedRecord(config.dataFolder().resolve("raft"), self::cluster, applied);
-        var book = new AddressBook(self::cluster, logged::current);
         var handler = new PeerRequestHandler(self, config.identity().version(), new PeerCounters(around.metrics()));
         var limits = PeerLimits.of(config.host().memoryBytes());
         var client = PeerClient.open(self::greeting, limits, around.route(), around.security())
                 .with(config.transport());
+        var book = new AddressBook(self::cluster, logged::current, new MoveCheck(self, client));
+        var copies = new CopyCheck(self, logged.current(), client, around.halt());
         var service = PeerService.of(handler, limits, around.security()).with(config.transport());
         var changes = new ChangeTransfer(parts.changes().folder(), client);
         try {
+            copies.beforeStart(around.route(), around.opening());
             var peers = new RaftNode.Peers(
                     service::install,
+                    new RaftGreetings(self::greeting, book::accepts),
                     id -> book.addressOf(id).map(around.route()),
                     new SnapshotPull(client, book::addressOf, self::cluster, parts.folder()).with(changes),
                     around.security().dialing());
@@ -73,13 +81,12 @@ record ConsensusParts(
                     new RaftNode.Parts(database, state, around.clock(), around.random(), peers, raftCounters),
                     raftConfig(config, self),
                     around.halt());
-            raft.watch(() -> {
-                if (logged.look(raft)) raft.addressesChanged();
-            });
+            raft.watch(() -> followLog(logged, raft));
             return new ConsensusParts(
                     self,
                     logged,
                     book,
+                    copies,
                     handler,
                     client,
                     service,
@@ -94,6 +101,10 @@ record ConsensusParts(
             client.close();
             throw e;
         }
+    }
+
+    private static void followLog(LoggedRecord logged, RaftNode raft) {
+        if (logged.look(raft)) raft.addressesChanged();
     }
 
     private static DatabaseCounters counters(StorageParts parts, Store.Surroundings around, PeerClient client) {

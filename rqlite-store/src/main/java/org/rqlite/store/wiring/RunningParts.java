@@ -55,6 +55,7 @@ record RunningParts(
             membership = ClusterMembership.start(new ClusterMembership.Parts(
                     parts.self(),
                     consensus.book(),
+                    consensus.copies(),
                     consensus.logged()::current,
                     consensus.raft(),
                     local.readIndex(),

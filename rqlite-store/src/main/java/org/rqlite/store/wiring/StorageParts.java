@@ -26,6 +26,7 @@ import org.rqlite.store.damage.Damage;
 import org.rqlite.store.damage.DamagedFolderException;
 import org.rqlite.store.damage.FolderChecks;
 import org.rqlite.store.damage.KnownCluster;
+import org.rqlite.store.disk.CopyMark;
 import org.rqlite.store.disk.DatabaseFolder;
 import org.rqlite.store.disk.FaultPoints;
 import org.rqlite.store.disk.FolderExchange;
@@ -181,6 +182,8 @@ record StorageParts(
     }
 
     private static void check(StoreConfig config) throws IOException {
+        var copy = new CopyMark(config.dataFolder()).refusal();
+        if (copy.isPresent()) throw new StoreException(copy.get());
         var checks = new FolderChecks(config.dataFolder());
         var damage = checks.damage();
         if (damage.isPresent()) throw new DamagedFolderException(new Damage(damage.get(), KnownCluster.of(config)));

@@ -3,7 +3,9 @@ package org.rqlite.store.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -11,6 +13,7 @@ import org.rqlite.engine.log.ConnectionState;
 import org.rqlite.engine.log.ReplicatedRecord;
 import org.rqlite.engine.log.ReplicatedRecord.Member;
 import org.rqlite.store.founding.Candidate;
+import org.rqlite.store.founding.Identity;
 import org.rqlite.store.peer.Announcement;
 import org.rqlite.store.peer.Greeting;
 
@@ -18,17 +21,20 @@ class AddressBookTest {
     private static final UUID CLUSTER = new UUID(1, 1);
     private static final UUID DISK = new UUID(2, 2);
     private static final UUID OTHER_DISK = new UUID(3, 3);
+    private static final Identity N1 = new Identity("n1", DISK);
 
     private Optional<UUID> cluster = Optional.of(CLUSTER);
     private Optional<ReplicatedRecord> record = Optional.empty();
-    private final AddressBook book = new AddressBook(() -> cluster, () -> record);
+    private final Map<AddressBook.Move, Runnable> checks = new LinkedHashMap<>();
+    private final AddressBook book = new AddressBook(() -> cluster, () -> record, checks::put);
 
     @Test
     void s3TheRecordHoldsUntilTheNodeSaysOtherwise() {
         record = record(member("n1", DISK, "old:1"));
         assertThat(book.addressOf("n1")).contains("old:1");
 
-        assertThat(book.note(announcement("n1", DISK, 2, "new:1"))).isTrue();
+        book.note(announcement("n1", DISK, 2, "new:1"));
+        confirmMoves();
 
         assertThat(book.addressOf("n1")).contains("new:1");
         assertThat(book.addressOf("n2")).isEmpty();
@@ -69,6 +75,7 @@ class AddressBookTest {
     void aRecordThatChangedAfterwardsIsNewer() {
         record = record(member("n1", DISK, "first:1"));
         book.note(announcement("n1", DISK, 2, "second:1"));
+        confirmMoves();
 
         record = record(member("n1", DISK, "third:1")); // the leader has heard of a later start
 
@@ -91,6 +98,7 @@ class AddressBookTest {
         record = record(recorded);
 
         book.note(greeting("n1", DISK, "new:1", 2));
+        confirmMoves();
 
         assertThat(book.current(recorded))
                 .isEqualTo(new Member("n1", DISK, "new:1", "http://new:1", false, "3.55.0", "linux/amd64"));
@@ -123,8 +131,53 @@ class AddressBookTest {
 
         assertThat(book.addresses()).hasSize(1024);
         record = record(member("late", DISK, "old:1"));
-        assertThat(book.note(announcement("late", DISK, 2, "new:1"))).isTrue(); // a member always has a place
-        assertThat(book.addressOf("late")).contains("new:1");
+        book.note(announcement("late", DISK, 2, "new:1"));
+        confirmMoves();
+        assertThat(book.addressOf("late")).contains("new:1"); // a member always has a place
+    }
+
+    @Test
+    void s23AnAddressThatIsNotConfirmedIsNeitherUsedNorToldOn() {
+        record = record(member("n1", DISK, "member:1"));
+        var copy = greeting("n1", DISK, "copy:1", 2);
+
+        assertThat(book.accepts(copy)).isFalse();
+
+        assertThat(checks).containsOnlyKeys(new AddressBook.Move(N1, "member:1", "copy:1", true, true));
+        assertThat(book.addresses()).containsExactly("member:1");
+        assertThat(book.known()).isEmpty();
+        assertThat(book.accepts(greeting("n1", DISK, "member:1", 1))).isTrue();
+        assertThat(book.accepts(greeting("n2", DISK, "newcomer:1", 1))).isTrue();
+    }
+
+    @Test
+    void s23AnEarlierStartIsCheckedOnlyIfItSpeaksItself() {
+        record = record(member("n1", DISK, "copy:1"));
+        book.note(greeting("n1", DISK, "copy:1", 2));
+
+        book.note(announcement("n1", DISK, 1, "original:1"));
+        assertThat(checks).isEmpty();
+        book.note(greeting("n1", DISK, "original:1", 1));
+
+        assertThat(checks).containsOnlyKeys(new AddressBook.Move(N1, "copy:1", "original:1", false, true));
+        confirmMoves();
+        assertThat(book.known()).containsExactly(announcement("n1", DISK, 1, "original:1"));
+    }
+
+    @Test
+    void s23ACheckOfAnAddressThatTheMemberHasLeftSinceConfirmsNothing() {
+        record = record(member("n1", DISK, "first:1"));
+        book.note(greeting("n1", DISK, "copy:1", 2));
+        record = record(member("n1", DISK, "second:1"));
+
+        confirmMoves();
+
+        assertThat(book.addressOf("n1")).contains("second:1");
+    }
+
+    private void confirmMoves() {
+        checks.values().forEach(Runnable::run);
+        checks.clear();
     }
 
     private static Optional<ReplicatedRecord> record(Member... members) {

@@ -53,7 +53,7 @@ final class FoundingNode {
             var file = NodeFile.startAs(folder, id, new SplittableRandom());
             var member = new Member(id, file.incarnation(), id + ":1", "", true, "", "");
             self = new Self(folder, file, member, false, expect);
-            var book = new AddressBook(self::cluster, Optional::empty);
+            var book = new AddressBook(self::cluster, Optional::empty, (_, accept) -> accept.run());
             host = FoundingHost.start(
                     self,
                     new FoundingHost.Parts(

@@ -59,7 +59,7 @@ class GreeterTest {
 
     private Greeter greeter(PeerClient client, BooleanSupplier knowsLeader) {
         var self = new FoundingNode("n1", folder, 0, new AtomicReference<>(Duration.ZERO)).self();
-        var book = new AddressBook(self::cluster, Optional::empty);
+        var book = new AddressBook(self::cluster, Optional::empty, (_, accept) -> accept.run());
         return new Greeter(
                         self,
                         book,
