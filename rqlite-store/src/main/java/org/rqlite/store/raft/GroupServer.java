@@ -232,12 +232,25 @@ final class GroupServer implements AutoCloseable {
     }
 
     private void end() {
+        hearNoMore();
         try {
             server.close();
         } catch (IOException | RuntimeException e) {
             LOG.log(Level.WARNING, "the consensus layer did not stop cleanly", e);
         }
         endElectionTimers();
+    }
+
+    /// Ratis logs an error for each message that meets a division that is closing. So the filter refuses them, and
+    /// those
+    /// that it has let pass are waited for.
+    private void hearNoMore() {
+        filter.groupIs(Optional.empty());
+        try {
+            var _ = filter.shut(() -> true);
+        } catch (IOException e) {
+            LOG.log(Level.WARNING, "closing the log although " + e.getMessage());
+        }
     }
 
     /// Ratis stops a follower's election timer first. A candidate or a leader that becomes a follower during the rest
@@ -298,7 +311,7 @@ final class GroupServer implements AutoCloseable {
 
     private void remove(RaftGroupId id, boolean delete) throws IOException {
         state.groupIs(Optional.empty()); // so that nobody takes its end for a failure
-        filter.groupIs(Optional.empty());
+        hearNoMore();
         var reply = server.groupManagement(GroupManagementRequest.newRemove(self, peerId, 0, id, delete, false));
         if (!reply.isSuccess()) throw new IOException("cannot leave the group " + id, reply.getException());
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -42,6 +43,33 @@ class GroupServerTest {
             assertThat(Polling.until(() -> info.getLeaderId() != null, Duration.ofSeconds(10)))
                     .as("the heartbeat is heard")
                     .isTrue();
+        } finally {
+            ratis.setFilter(null);
+            ratis.setLevel(null);
+        }
+    }
+
+    /// The leader goes on sending while a follower stops. Ratis would log an error for each message.
+    @Test
+    void aHeartbeatThatComesWhileTheLogIsClosedIsRefusedQuietly() throws IOException {
+        var ratis = Logger.getLogger(RaftServer.Division.class.getName());
+        var answers = new CopyOnWriteArrayList<String>();
+        var errors = new CopyOnWriteArrayList<String>();
+        try (var follower = new FollowerOfTest(folder)) {
+            follower.found();
+            ratis.setLevel(Level.INFO);
+            ratis.setFilter(record -> {
+                var text = record.getMessage();
+                if (record.getLevel().equals(Level.SEVERE)) errors.add(text);
+                if (text.startsWith(FollowerOfTest.ID) && text.endsWith(": shutdown"))
+                    answers.add(follower.hears(FollowerOfTest.heartbeat(7)).join());
+                return false;
+            });
+
+            follower.server.close();
+
+            assertThat(errors).isEmpty();
+            assertThat(answers).singleElement().asString().startsWith("UNAVAILABLE");
         } finally {
             ratis.setFilter(null);
             ratis.setLevel(null);
