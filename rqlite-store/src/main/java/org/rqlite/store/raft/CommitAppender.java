@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.store.raft;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
@@ -48,6 +49,16 @@ final class CommitAppender extends GrpcLogAppender {
         this.afterMillis = Math.max(1, after.toMillis());
     }
 
+    /// An appender of an earlier leadership may still be at work when the log closes: Ratis does not wait for it.
+    @Override
+    public void run() throws IOException {
+        try {
+            super.run();
+        } catch (IllegalStateException e) {
+            if (getRaftLog().isOpened()) throw e;
+        }
+    }
+
     /// Has the follower told at once if it does not know of all that is committed. Any thread.
     void tell() {
         readEndNanos = System.nanoTime() + READ_NANOS;
@@ -66,9 +77,15 @@ final class CommitAppender extends GrpcLogAppender {
         if (asked || shouldSendAppendEntries()) super.notifyLogAppender();
     }
 
+    /// A late reply asks this also after the log has closed, which then throws.
     @Override
     public boolean hasAppendEntries() {
-        return !isGathering() && super.hasAppendEntries();
+        try {
+            return !isGathering() && super.hasAppendEntries();
+        } catch (IllegalStateException e) {
+            if (getRaftLog().isOpened()) throw e;
+            return false;
+        }
     }
 
     @Override
