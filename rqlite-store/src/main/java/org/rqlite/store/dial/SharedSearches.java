@@ -15,9 +15,10 @@ public final class SharedSearches {
     private final Function<HostPort, List<InetSocketAddress>> search;
     private final Map<HostPort, CompletableFuture<List<InetSocketAddress>>> running = new ConcurrentHashMap<>();
 
-    /// By the system's resolver.
+    /// By the system's resolver, or by its last answer.
     public SharedSearches() {
-        this(SocketSearch::sockets);
+        var names = new KnownNames();
+        this(address -> SocketSearch.answeringFirst(names.sockets(address)));
     }
 
     SharedSearches(Function<HostPort, List<InetSocketAddress>> search) {
@@ -30,7 +31,6 @@ public final class SharedSearches {
     }
 
     private CompletableFuture<List<InetSocketAddress>> start(HostPort address) {
-        // a platform thread: the resolver blocks in native code
         var thread = Thread.ofPlatform().daemon().name("dial-" + address.text());
         return CompletableFuture.supplyAsync(() -> run(address), thread::start);
     }

@@ -7,7 +7,6 @@ import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +34,7 @@ public final class SocketSearch {
     private final AtomicReference<@Nullable Future<?>> last = new AtomicReference<>();
 
     /// @param searches of all connections
-    /// @param found told of each outcome: no socket if the name has no address now
+    /// @param found told of each outcome: no socket if the name has never had an address
     public SocketSearch(SharedSearches searches, Consumer<List<InetSocketAddress>> found) {
         this.searches = searches;
         this.found = found;
@@ -73,15 +72,6 @@ public final class SocketSearch {
                     .filter(address -> !(address instanceof Inet6Address && address.isLinkLocalAddress()));
         } catch (IllegalArgumentException _) { // a name
             return Optional.empty();
-        }
-    }
-
-    /// The search itself, which takes as long as the resolver likes.
-    static List<InetSocketAddress> sockets(HostPort address) {
-        try {
-            return answeringFirst(address.sockets());
-        } catch (UnknownHostException _) { // given the bare name, gRPC would look it up on a thread of the network
-            return List.of();
         }
     }
 
