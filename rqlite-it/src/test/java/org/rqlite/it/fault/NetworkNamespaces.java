@@ -25,6 +25,7 @@ public final class NetworkNamespaces implements Network {
     private static final int RAFT_PORT = 4002;
     private static final int SUBNETS = 254 / Lane.COUNT; // tests side by side share no network
     private static final String SWEPT_LANE = swept(); // begins all names
+    private static final String LOST = " lladdr 02:00:00:00:00:01 nud permanent"; // a hardware address that no host has
     private static final int FIRST_HOST = 10; // the last byte of the first node's address
 
     private final int size;
@@ -179,6 +180,12 @@ public final class NetworkNamespaces implements Network {
         etc("resolv.conf", "nameserver " + address + "\n");
     }
 
+    /// Has all nodes look each other's names up in a zone of this DNS server, once they are launched again.
+    public void namesFrom(String address, String zone) {
+        hosts("127.0.0.1 " + machine() + "\n");
+        etc("resolv.conf", "nameserver " + address + "\nsearch " + zone + "\n");
+    }
+
     /// Gives all nodes a hosts file, once they are launched again.
     ///
     /// @param lines as in `/etc/hosts`
@@ -240,6 +247,31 @@ public final class NetworkNamespaces implements Network {
         }
     }
 
+    /// Loses all packets between a node's present addresses and the other nodes, as a router far away would. Unlike
+    /// after a cut, the sender's kernel does not know, so an attempt to connect hangs.
+    public void loseSilently(int node) {
+        neighbours(node, "replace", LOST);
+    }
+
+    /// Takes [#loseSilently] back.
+    public void deliverAgain(int node) {
+        neighbours(node, "del", "");
+    }
+
+    private void neighbours(int node, String verb, String how) {
+        for (var other = 1; other <= size; other++) {
+            if (other == node) continue;
+            neighbour(other, node, verb, how);
+            neighbour(node, other, verb, how);
+        }
+    }
+
+    private void neighbour(int from, int to, String verb, String how) {
+        for (var address : addresses(to)) {
+            Command.run("ip -n %s neigh %s %s dev eth0%s".formatted(namespace(from), verb, address, how));
+        }
+    }
+
     @Override
     public void slow(int from, int to, Duration delay) {
         // would need the kernel's netem, which containers rarely have
@@ -251,6 +283,12 @@ public final class NetworkNamespaces implements Network {
         heal();
         for (var node = 1; node <= size; node++) move(node);
         name();
+    }
+
+    /// Gives one node another address, while what is sent to its old one is lost silently; it may not run.
+    public void moveSilently(int node) {
+        for (var other = 1; other <= size; other++) if (other != node) neighbour(other, node, "replace", LOST);
+        move(node);
     }
 
     /// Gives one node another address; it may not run, and no fault may be in force.

@@ -5,17 +5,14 @@ import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.GrpcFactory;
-import org.apache.ratis.grpc.server.GrpcServices;
-import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.rpc.RpcFactory;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
-import org.rqlite.store.tls.TlsDialing;
 
-/// Ratis's gRPC transport with our appenders and our TLS. Ratis makes it itself, by its class name in the settings.
+/// Ratis's gRPC transport with our appenders. Ratis makes it itself, by its class name in the settings.
 final class AppenderRpc implements RpcType {
     private static final String TYPE = "raft.rpc.type";
     private static final String PARTS = "rqlite.parts";
@@ -26,6 +23,7 @@ final class AppenderRpc implements RpcType {
 
     /// Names it in the settings, and lets Ratis, and nobody else, make it.
     static void install(RaftProperties properties, Parameters parameters, GroupServer.Parts parts) {
+        parts.resolver().dialWith(parts.tls());
         parameters.put(PARTS, parts, GroupServer.Parts.class);
         parameters.put(NO_PORT, GrpcConfigKeys.Server.port(properties) == 0, Boolean.class);
         AppenderRpc.class.getModule().addOpens(AppenderRpc.class.getPackageName(), RaftServer.class.getModule());
@@ -46,15 +44,6 @@ final class AppenderRpc implements RpcType {
             @Override
             public LogAppender newLogAppender(RaftServer.Division server, LeaderState state, FollowerInfo follower) {
                 return parts.appenders().of(server, state, follower);
-            }
-
-            @Override
-            public GrpcServices newRaftServerRpc(RaftServer server) {
-                var builder = GrpcServicesImpl.newBuilder()
-                        .setServer(server)
-                        .setCustomizer(GrpcConfigKeys.Server.servicesCustomizer(parameters));
-                parts.tls().map(TlsDialing::new).ifPresent(builder::setServerSslContextForClient);
-                return builder.build();
             }
         };
     }

@@ -2,7 +2,6 @@
 package org.rqlite.store.raft;
 
 import java.lang.System.Logger.Level;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -22,23 +21,20 @@ import org.apache.ratis.thirdparty.io.grpc.Channel;
 import org.apache.ratis.thirdparty.io.grpc.ClientCall;
 import org.apache.ratis.thirdparty.io.grpc.ClientInterceptor;
 import org.apache.ratis.thirdparty.io.grpc.ClientInterceptors;
-import org.apache.ratis.thirdparty.io.grpc.EquivalentAddressGroup;
 import org.apache.ratis.thirdparty.io.grpc.InternalConfigSelector;
 import org.apache.ratis.thirdparty.io.grpc.LoadBalancer.PickSubchannelArgs;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 import org.apache.ratis.thirdparty.io.grpc.NameResolver;
 import org.apache.ratis.thirdparty.io.grpc.NameResolverProvider;
 import org.apache.ratis.thirdparty.io.grpc.NameResolverRegistry;
-import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.StatusOr;
 import org.jspecify.annotations.Nullable;
-import org.rqlite.api.disco.HostPort;
-import org.rqlite.store.dial.SharedSearches;
-import org.rqlite.store.dial.SocketSearch;
-import org.rqlite.store.peer.PickFirst;
+import org.rqlite.security.Tls;
 
 /// Finds where a node is now: Ratis knows peers by logical addresses `rq:///node-id` only, since it can never
 /// change an address once used (A8).
+///
+/// Ratis's own channels get no address at all. Each gets an interceptor that passes its calls to a [RaftChannel].
 ///
 /// gRPC has one registry of resolvers for the JVM, and an address is the same on all nodes since it stands in
 /// the configuration. So that several nodes of one JVM still ask each its own address book, who asks is told by
@@ -50,11 +46,13 @@ final class PeerResolver extends NameResolverProvider implements AutoCloseable {
 
     private final Function<String, Optional<String>> addressOf;
     private final List<ClientInterceptor> calls;
-    private final SharedSearches searches = new SharedSearches();
     private final NodeThreads threads = new NodeThreads(this);
     // by channel: one that was idle for long resolves anew, on a thread of gRPC's
     private final Map<NameResolver.Args, PeerResolver> askers = Collections.synchronizedMap(new WeakHashMap<>());
-    private final Set<Lookup> lookups = ConcurrentHashMap.newKeySet(); // of open channels
+    // two for each node that was ever called: Ratis keeps its channels until it stops
+    private final Set<RaftChannel> channels = ConcurrentHashMap.newKeySet();
+    private volatile Optional<Tls> tls = Optional.empty();
+    private volatile boolean closed;
 
     private PeerResolver(Function<String, Optional<String>> addressOf, List<ClientInterceptor> calls) {
         this.addressOf = addressOf;
@@ -64,7 +62,7 @@ final class PeerResolver extends NameResolverProvider implements AutoCloseable {
 
     /// Registers a resolver with gRPC, for this JVM, until it is closed.
     ///
-    /// @param addressOf the `host:port` of a node by its id; asked at each (re)connection, from any thread
+    /// @param addressOf the `host:port` of a node by its id; asked at each call, from any thread
     /// @param calls see all calls to other nodes
     static PeerResolver register(Function<String, Optional<String>> addressOf, ClientInterceptor... calls) {
         var resolver = new PeerResolver(addressOf, List.of(calls));
@@ -88,15 +86,27 @@ final class PeerResolver extends NameResolverProvider implements AutoCloseable {
         threads.dead = handler;
     }
 
+    /// Says how nodes are dialed; before the first call.
+    void dialWith(Optional<Tls> dialing) {
+        tls = dialing;
+    }
+
     /// Asks the address book anew for all open channels; after it has changed.
     void refresh() {
-        lookups.forEach(Lookup::refresh);
+        channels.forEach(RaftChannel::follow);
+    }
+
+    /// Ends the connections to a node with their calls; the next call makes a new one. Does not block.
+    void redial(String nodeId) {
+        channels.stream().filter(channel -> channel.leadsTo(nodeId)).forEach(RaftChannel::redial);
     }
 
     @Override
     public void close() {
         NameResolverRegistry.getDefaultRegistry().deregister(this);
         threads.dead = null;
+        closed = true;
+        channels.forEach(RaftChannel::close);
     }
 
     @Override
@@ -155,77 +165,46 @@ final class PeerResolver extends NameResolverProvider implements AutoCloseable {
     private final class Lookup extends NameResolver {
         private final String nodeId;
         private final ServiceConfigParser parser;
-        private volatile @Nullable Listener2 listener; // set once, by start
-        private final SocketSearch search = new SocketSearch(searches, this::tell);
 
         Lookup(String nodeId, ServiceConfigParser parser) {
             this.nodeId = nodeId;
             this.parser = parser;
         }
 
-        /// The host, so that certificates are checked against a real name.
         @Override
         public String getServiceAuthority() {
-            return addressOf
-                    .apply(nodeId)
-                    .flatMap(HostPort::parse)
-                    .map(SocketSearch::authority)
-                    .orElse("unknown");
+            return SCHEME; // never sent
         }
 
         @Override
-        public void start(Listener2 toTell) {
-            listener = toTell;
-            lookups.add(this);
-            refresh();
+        public void start(Listener2 listener) {
+            var channel = new RaftChannel(nodeId, () -> addressOf.apply(nodeId), tls);
+            channels.add(channel);
+            if (closed) channel.close();
+            var config = parser.parseServiceConfig(Map.of());
+            var selector = new Calls(Objects.requireNonNull(config.getConfig()), channel);
+            listener.onResult(ResolutionResult.newBuilder()
+                    .setAddressesOrError(StatusOr.fromValue(List.of())) // after an error calls would skip the selector
+                    .setServiceConfig(config)
+                    .setAttributes(Attributes.newBuilder()
+                            .set(InternalConfigSelector.KEY, selector)
+                            .build())
+                    .build());
         }
 
+        /// The [RaftChannel] stays: gRPC also calls this for a channel that it takes for idle, since it sees no calls.
         @Override
-        public void refresh() {
-            var told = listener;
-            if (told == null || !lookups.contains(this)) return; // gRPC may ask after the shutdown
-            var address = addressOf.apply(nodeId).flatMap(HostPort::parse);
-            if (address.isEmpty()) {
-                told.onError(Status.UNAVAILABLE.withDescription("no address known for node " + nodeId));
-                return;
-            }
-            search.look(address.get());
-        }
-
-        private void tell(List<InetSocketAddress> sockets) {
-            var config = parser.parseServiceConfig(Map.of("loadBalancingPolicy", PickFirst.POLICY));
-            // a channel keeps its first authority, but a certificate must name where the node is now
-            var host = Attributes.newBuilder()
-                    .set(EquivalentAddressGroup.ATTR_AUTHORITY_OVERRIDE, getServiceAuthority())
-                    .build();
-            // an empty list fails the calls; after an error they would skip our interceptors
-            var groups = sockets.isEmpty()
-                    ? List.<EquivalentAddressGroup>of()
-                    : List.of(new EquivalentAddressGroup(List.copyOf(sockets), host));
-            Objects.requireNonNull(listener)
-                    .onResult(ResolutionResult.newBuilder()
-                            .setAddressesOrError(StatusOr.fromValue(groups))
-                            .setServiceConfig(config)
-                            .setAttributes(Attributes.newBuilder()
-                                    .set(
-                                            InternalConfigSelector.KEY,
-                                            new Calls(Objects.requireNonNull(config.getConfig())))
-                                    .build())
-                            .build());
-        }
-
-        @Override
-        public void shutdown() {
-            lookups.remove(this);
-        }
+        public void shutdown() {}
     }
 
-    /// Puts our interceptors into a channel that Ratis builds; gRPC offers no other way in.
+    /// Takes the calls out of a channel that Ratis builds; gRPC offers no other way in.
     private final class Calls extends InternalConfigSelector implements ClientInterceptor {
         private final Object config;
+        private final Channel ours;
 
-        Calls(Object config) {
+        Calls(Object config, RaftChannel channel) {
             this.config = config;
+            this.ours = ClientInterceptors.intercept(channel, calls);
         }
 
         @Override
@@ -235,7 +214,7 @@ final class PeerResolver extends NameResolverProvider implements AutoCloseable {
 
         @Override
         public <Q, A> ClientCall<Q, A> interceptCall(MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
-            return ClientInterceptors.intercept(next, calls).newCall(method, options);
+            return ours.newCall(method, options);
         }
     }
 }

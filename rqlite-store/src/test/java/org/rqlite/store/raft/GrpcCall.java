@@ -82,6 +82,11 @@ final class GrpcCall implements AutoCloseable {
         return closed;
     }
 
+    /// What gRPC does to a channel on which it has seen no call for half an hour.
+    void enterIdle() {
+        channel.enterIdle();
+    }
+
     @Override
     public void close() {
         channel.shutdownNow();

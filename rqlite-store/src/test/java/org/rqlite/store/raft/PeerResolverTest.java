@@ -94,6 +94,28 @@ class PeerResolverTest {
         }
     }
 
+    /// gRPC sees none of the calls, so this happens to every channel, however busy.
+    @Test
+    void aChannelThatIsTakenForIdleKeepsItsCallsAndTakesNewOnes() throws IOException {
+        try (var _ = PeerResolver.register(name -> Optional.ofNullable(addresses.get(name)), CALLS);
+                var silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                var next = TestPort.open();
+                var call = GrpcCall.to(PeerResolver.address("n1"))) {
+            addresses.put("n1", "127.0.0.1:" + silent.getLocalPort());
+            var waiting = call.send("a.B/c", new byte[0]);
+            silent.setSoTimeout(20_000);
+            try (var handshake = silent.accept()) {
+                assertThat(handshake.isConnected()).isTrue();
+                call.enterIdle();
+
+                assertThat(Polling.until(waiting::isDone, Duration.ofMillis(200)))
+                        .isFalse();
+                addresses.put("n1", "127.0.0.1:" + next.number());
+                assertThat(isAnswered(call)).isTrue();
+            }
+        }
+    }
+
     @Test
     void aNodeWithoutAddressIsUnavailable() {
         try (var _ = PeerResolver.register(_ -> Optional.empty(), CALLS);
