@@ -6,15 +6,13 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Optional;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
-import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.util.LifeCycle;
 import org.rqlite.api.Halt;
 import org.rqlite.store.apply.StateMachine;
 import org.rqlite.store.snapshot.FollowerCatchUp;
 
 /// Looks after the group by time, where Ratis leaves a node to itself: a division that closed, a learner that
-/// was never told to start, a snapshot that nobody calls for, connections that wait longer and longer to be
-/// tried again.
+/// was never told to start, a snapshot that nobody calls for, connections that stay silent in an election.
 ///
 /// On the watch's thread.
 final class GroupWatch implements Runnable {
@@ -22,7 +20,6 @@ final class GroupWatch implements Runnable {
     private static final Duration REOPEN_FIRST = Duration.ofSeconds(1);
     private static final Duration REOPEN_MAX = Duration.ofSeconds(30);
     private static final Duration STUCK = Duration.ofSeconds(2);
-    private static final Duration RECONNECT = Duration.ofSeconds(1);
     private static final Duration SILENCE_FIRST = Duration.ofSeconds(2);
     private static final Duration SILENCE_MAX = Duration.ofSeconds(10);
 
@@ -32,18 +29,24 @@ final class GroupWatch implements Runnable {
     private final FollowerCatchUp catchUp;
     private final Halt halt;
     private final Redials redials;
+    private final PeerResolver resolver;
     private volatile boolean dismissed; // the leader said that this node is no member
     private long reopenNanos; // when to open a division again that was told to close
     private Duration reopenPace = REOPEN_FIRST;
     private Duration silence = SILENCE_FIRST; // that a connection is allowed
     private long silenceNanos; // when it began
-    private long reconnectNanos; // not before
 
     /// What it looks after.
     ///
     /// @param self id of this node
     record Parts(
-            GroupServer server, String self, StateMachine apply, FollowerCatchUp catchUp, Redials redials, Halt halt) {}
+            GroupServer server,
+            String self,
+            StateMachine apply,
+            FollowerCatchUp catchUp,
+            Redials redials,
+            PeerResolver resolver,
+            Halt halt) {}
 
     GroupWatch(Parts parts) {
         server = parts.server();
@@ -52,6 +55,7 @@ final class GroupWatch implements Runnable {
         catchUp = parts.catchUp();
         halt = parts.halt();
         redials = parts.redials();
+        resolver = parts.resolver();
         rest();
     }
 
@@ -124,7 +128,7 @@ final class GroupWatch implements Runnable {
         return group.members().learners().contains(self) && apply.applied().at().index() >= configured;
     }
 
-    /// Without a leader, connections are made anew as [Redials] says; silent ones ever more rarely.
+    /// Without a leader, silent connections are made anew, ever more rarely.
     private void lookForLeader(Group group) {
         var leader = group.division().getInfo().getLeaderId();
         if (leader != null) {
@@ -135,16 +139,12 @@ final class GroupWatch implements Runnable {
             return;
         }
         var now = System.nanoTime();
-        if (now - reconnectNanos < 0) return;
-        reconnectNanos = now + RECONNECT.toNanos();
-        var overdue = now - silenceNanos >= silence.toNanos();
-        if (overdue) {
-            silenceNanos = now;
-            silence = min(silence.plus(silence), SILENCE_MAX);
-            server.slowFirstElection();
-        }
+        if (now - silenceNanos < silence.toNanos()) return;
+        silenceNanos = now;
+        silence = min(silence.plus(silence), SILENCE_MAX);
+        server.slowFirstElection();
         for (var id : group.members().otherVoters(self)) {
-            if (redials.hasFailed(id) || (overdue && redials.wasSilent(id))) reconnect(id);
+            if (redials.wasSilent(id)) resolver.redial(id);
         }
     }
 
@@ -153,15 +153,6 @@ final class GroupWatch implements Runnable {
         redials.forget();
         silence = SILENCE_FIRST;
         silenceNanos = System.nanoTime();
-        reconnectNanos = silenceNanos + RECONNECT.toNanos();
-    }
-
-    /// Closing waits for the calls on a connection, ten seconds at most (I9).
-    private void reconnect(String id) {
-        var rpc = server.server().getServerRpc();
-        Thread.ofVirtual()
-                .name("reconnect")
-                .start(() -> rpc.handleException(RaftPeerId.valueOf(id), new IOException("no leader"), true));
     }
 
     private static Duration min(Duration one, Duration other) {

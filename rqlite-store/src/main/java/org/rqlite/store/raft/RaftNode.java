@@ -90,7 +90,8 @@ public final class RaftNode implements AutoCloseable {
         this.election = new EarlyElection(config, state, resolver.threads());
         this.server = serve(parts);
         this.changes = new MembershipChanges(self, peerId);
-        this.groups = new GroupWatch(new GroupWatch.Parts(server, config.nodeId(), apply, catchUp, redials, halt));
+        this.groups =
+                new GroupWatch(new GroupWatch.Parts(server, config.nodeId(), apply, catchUp, redials, resolver, halt));
         this.snapshots = new SnapshotRequests(self, peerId, server, apply, parts.database(), config.trigger());
         this.watch = RaftWatch.start(
                 List.of(

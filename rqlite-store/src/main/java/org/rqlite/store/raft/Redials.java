@@ -16,16 +16,10 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
 
 /// Says which connections are made anew while there is no leader, by what became of the questions for votes.
 ///
-/// One that failed is due at once: gRPC would let it rest for up to two minutes. One that is silent may be dead, or in
-/// a slow handshake that would never end if it were begun again and again. One that answers stays. Any thread.
+/// One that is silent may be dead, or in a slow handshake that would never end if it were begun again and again. One
+/// that answers stays. Any thread.
 final class Redials implements ClientInterceptor {
-    private final Set<String> failed = ConcurrentHashMap.newKeySet(); // ids of nodes
-    private final Set<String> answered = ConcurrentHashMap.newKeySet();
-
-    /// Whether a question to a node has failed since this was last asked.
-    boolean hasFailed(String nodeId) {
-        return failed.remove(nodeId);
-    }
+    private final Set<String> answered = ConcurrentHashMap.newKeySet(); // ids of nodes
 
     /// Whether a node has not answered since this was last asked.
     boolean wasSilent(String nodeId) {
@@ -34,7 +28,6 @@ final class Redials implements ClientInterceptor {
 
     /// The election is over.
     void forget() {
-        failed.clear();
         answered.clear();
     }
 
@@ -42,11 +35,6 @@ final class Redials implements ClientInterceptor {
     public <Q, A> ClientCall<Q, A> interceptCall(MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
         var call = next.newCall(method, options);
         return RaftCallFilter.VOTE.equals(method.getFullMethodName()) ? new WatchedQuestion<>(call) : call;
-    }
-
-    private void ended(String nodeId, Status status) {
-        if (status.isOk()) answered.add(nodeId);
-        else if (status.getCode() != Status.Code.CANCELLED) failed.add(nodeId); // cancelled at the end of a round
     }
 
     private final class WatchedQuestion<Q, A> extends SimpleForwardingClientCall<Q, A> {
@@ -61,7 +49,7 @@ final class Redials implements ClientInterceptor {
             var watching = new SimpleForwardingClientCallListener<>(listener) {
                 @Override
                 public void onClose(Status status, Metadata trailers) {
-                    asked.ifPresent(nodeId -> ended(nodeId, status));
+                    if (status.isOk()) asked.ifPresent(answered::add);
                     super.onClose(status, trailers);
                 }
             };
