@@ -3,6 +3,7 @@ package org.rqlite.store.raft;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.channels.ClosedByInterruptException;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.apache.ratis.thirdparty.io.grpc.CallOptions;
@@ -30,6 +31,8 @@ final class VoteGuard implements ClientInterceptor {
     }
 
     private final class ForcedQuestion<Q, A> extends SimpleForwardingClientCall<Q, A> {
+        private boolean cancelled; // one thread at a time, by gRPC's rule
+
         ForcedQuestion(ClientCall<Q, A> call) {
             super(call);
         }
@@ -40,12 +43,21 @@ final class VoteGuard implements ClientInterceptor {
             if (folder.isPresent()) {
                 try {
                     folder.get().force();
+                } catch (ClosedByInterruptException e) { // by which Ratis ends a round, also when the node stops
+                    cancelled = true;
+                    cancel("the election is over", e);
+                    return;
                 } catch (IOException e) {
                     // Ratis counts this peer as not reached
                     throw new UncheckedIOException("cannot force the vote, it is not sent", e);
                 }
             }
             super.sendMessage(message);
+        }
+
+        @Override
+        public void halfClose() {
+            if (!cancelled) super.halfClose();
         }
     }
 }

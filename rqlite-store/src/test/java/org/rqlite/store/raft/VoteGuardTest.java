@@ -46,6 +46,17 @@ class VoteGuardTest {
     }
 
     @Test
+    void s12AQuestionWhoseRoundEndsWhileTheVoteIsForcedIsCancelledQuietly() {
+        try (var port = TestPort.open();
+                var _ = resolver(port.number(), new VoteGuard(this::interrupted));
+                var call = GrpcCall.to(PeerResolver.address("n1"))) {
+            assertThat(call.status(VOTE)).isEqualTo("CANCELLED the election is over");
+        } finally {
+            Thread.interrupted(); // for the next test
+        }
+    }
+
+    @Test
     void aNodeInNoGroupHasNoVoteToForce() {
         try (var port = TestPort.open();
                 var _ = resolver(port.number(), new VoteGuard(Optional::empty));
@@ -56,6 +67,11 @@ class VoteGuardTest {
 
     private Optional<VoteFolder> counted() {
         forced.incrementAndGet();
+        return Optional.of(new VoteFolder(folder));
+    }
+
+    private Optional<VoteFolder> interrupted() {
+        Thread.currentThread().interrupt();
         return Optional.of(new VoteFolder(folder));
     }
 
