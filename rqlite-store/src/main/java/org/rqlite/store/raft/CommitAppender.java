@@ -100,7 +100,7 @@ final class CommitAppender extends GrpcLogAppender {
         var atOnce = asked;
         asked = false; // before the commit index is read, so that who asks later is not forgotten
         if (getHeartbeatWaitTimeMs() <= 0) makeUpForLostReply();
-        var request = super.newAppendEntriesRequest(callId, heartbeat);
+        var request = unlessOvertaken(callId, heartbeat);
         if (request != null) {
             if (request.getEntriesCount() > 0)
                 batchEndNanos = System.nanoTime() + Math.min(BATCH_MILLIS, afterMillis) * 1_000_000;
@@ -114,6 +114,19 @@ final class CommitAppender extends GrpcLogAppender {
             return request;
         }
         return super.newAppendEntriesRequest(callId, true);
+    }
+
+    /// Ratis reads the follower's next index twice, and a reply may move it in between. It then finds that the request
+    /// has a gap, and would end the appender with a stack trace. The reply wakes the appender for another try.
+    private @Nullable AppendEntriesRequestProto unlessOvertaken(long callId, boolean heartbeat)
+            throws RaftLogIOException {
+        var next = getFollower().getNextIndex();
+        try {
+            return super.newAppendEntriesRequest(callId, heartbeat);
+        } catch (IllegalStateException e) {
+            if (getFollower().getNextIndex() == next) throw e;
+            return null; // as Ratis does with nothing to send
+        }
     }
 
     /// Entries that are gathered wake nobody, and the follower may become spare during the wait. So each wait ends with
