@@ -74,6 +74,12 @@ public interface Formation {
     /// @return what the node there said
     AnnounceOutcome announce(String raftAddress, Duration timeout);
 
+    /// Says what a look at this node's list has shown; called before this node announces itself. If the expected number
+    /// is no majority of the list, this node founds nothing without the consent of each node that runs (I7).
+    ///
+    /// @param roll replaces the last one
+    default void listed(Roll roll) {}
+
     /// Takes one step of founding (F1-F6); called each second or two, with jitter, after a round of joins has
     /// failed. Does nothing once a leader is known. Sends what it has to without waiting for the answers.
     void tick();
@@ -99,6 +105,28 @@ public interface Formation {
     /// @param clusterId unique to this node and this life of its disk
     /// @param incarnation made with the node's data folder
     record LoneFounding(UUID clusterId, UUID incarnation) {}
+
+    /// The nodes on a list, as one look has found them.
+    ///
+    /// @param size how many nodes the list may name, running or not
+    /// @param answering node-to-node addresses of the other nodes that have answered
+    /// @param stalled entries at which a node may be running that has not answered
+    record Roll(int size, List<String> answering, List<String> stalled) {
+        /// Copies the lists.
+        public Roll {
+            answering = List.copyOf(answering);
+            stalled = List.copyOf(stalled);
+        }
+
+        /// Whether two sets of founders without a common node fit into a list.
+        ///
+        /// @param expect number of nodes that found a cluster; 0 for none
+        /// @param size of the list
+        /// @return true if the number is no majority of the list
+        public static boolean allowsTwoFoundings(long expect, int size) {
+            return expect > 0 && expect <= size / 2;
+        }
+    }
 
     /// Where a node stands.
     sealed interface Stage {

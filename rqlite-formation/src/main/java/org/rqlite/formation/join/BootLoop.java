@@ -25,6 +25,8 @@ final class BootLoop {
     private final JoinRound round;
     private final Announcing announcing;
     private final ListedFirst listed;
+    private final Attendance attendance;
+    private boolean warned; // of the expected number
     private List<String> problems = List.of(); // of the last turn
 
     BootLoop(Formation formation, FormationConfig config, TargetSource targets, LoopTime time, RandomGenerator random) {
@@ -53,6 +55,7 @@ final class BootLoop {
         this.round = new JoinRound(formation, config.self());
         this.announcing = new Announcing(formation);
         this.listed = new ListedFirst(formation, config, time);
+        this.attendance = new Attendance(config);
     }
 
     /// Runs to the end.
@@ -80,7 +83,9 @@ final class BootLoop {
     }
 
     private boolean turned() throws InterruptedException {
-        var found = locator.locate(targets.targets());
+        var list = targets.targets();
+        warnOfExpect(list);
+        var found = locator.locate(list);
         var admitted = round.run(found);
         if (admitted.isPresent()) {
             LOG.log(
@@ -90,10 +95,24 @@ final class BootLoop {
             return true;
         }
         if (config.self().voter()) {
+            // a lookup that has failed says nothing about the list
+            if (!found.isEmpty()) formation.listed(attendance.take(found));
             problems = listed.standsBack(found) ? List.of() : announcing.run(found);
             formation.tick();
         }
         return false;
+    }
+
+    private void warnOfExpect(List<JoinTarget> list) {
+        if (warned || !config.self().voter() || !isOutside()) return;
+        SmallExpect.of(config.boot().expect(), list).ifPresent(small -> {
+            warned = true;
+            LOG.log(Level.WARNING, small.cause() + ": " + small.cure());
+        });
+    }
+
+    private boolean isOutside() {
+        return formation.stage() instanceof Formation.Stage.Outside;
     }
 
     private boolean formed() {

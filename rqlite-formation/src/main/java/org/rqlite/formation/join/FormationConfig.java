@@ -53,6 +53,12 @@ public record FormationConfig(
         boolean is(JoinTarget target) {
             return addresses.contains(target.address().text());
         }
+
+        /// The same, also by what was found there.
+        boolean is(JoinTarget target, Located located) {
+            return is(target)
+                    || (located instanceof Located.At(var address, var own) && (own || address.equals(raftAddress)));
+        }
     }
 
     /// How often to try to join.

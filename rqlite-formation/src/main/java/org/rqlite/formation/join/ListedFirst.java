@@ -66,9 +66,7 @@ final class ListedFirst {
     }
 
     private boolean isSelf(Map.Entry<JoinTarget, Located> target) {
-        return config.self().is(target.getKey())
-                || (target.getValue() instanceof Located.At(var address, var own)
-                        && (own || address.equals(config.self().raftAddress())));
+        return config.self().is(target.getKey(), target.getValue());
     }
 
     private boolean isPatient(Collection<Located> found) {

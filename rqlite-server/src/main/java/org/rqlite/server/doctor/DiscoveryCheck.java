@@ -58,6 +58,7 @@ record DiscoveryCheck(CommandLine line, Security security, Map<String, Discovery
                     text + ", and -bootstrap-expect is " + expected,
                     "add the missing nodes' addresses: the cluster forms once that many nodes are found"));
         } else findings.add(Finding.ok(name(), text));
+        findings.addAll(Targets.smallExpect(name(), line, Targets.parsed(addresses)));
         findings.addAll(new Visit(name(), line, security).look(Targets.others(line, Targets.parsed(addresses))));
         return findings;
     }

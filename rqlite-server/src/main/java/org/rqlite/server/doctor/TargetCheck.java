@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.rqlite.server.doctor;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.rqlite.server.flags.CommandLine;
 import org.rqlite.server.security.Security;
@@ -24,6 +25,8 @@ record TargetCheck(CommandLine line, Security security) implements Check {
             return List.of(Finding.warning(
                     name(), "-join names only this node", "give every node the same list of all nodes"));
         }
-        return new Visit(name(), line, security).look(others);
+        var findings = new ArrayList<>(Targets.smallExpect(name(), line, targets));
+        findings.addAll(new Visit(name(), line, security).look(others));
+        return findings;
     }
 }

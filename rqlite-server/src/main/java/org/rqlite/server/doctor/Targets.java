@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import org.rqlite.api.disco.HostPort;
 import org.rqlite.formation.join.JoinTarget;
+import org.rqlite.formation.join.SmallExpect;
 import org.rqlite.server.flags.Addresses;
 import org.rqlite.server.flags.CommandLine;
 import org.rqlite.server.flags.ListenAddress;
@@ -36,6 +37,13 @@ final class Targets {
                 .toList();
         return targets.stream()
                 .filter(target -> own.stream().noneMatch(address -> isSame(address, target.address())))
+                .toList();
+    }
+
+    /// The warning that `-bootstrap-expect` is no majority of a list; none if it is.
+    static List<Finding> smallExpect(String check, CommandLine line, List<JoinTarget> targets) {
+        return SmallExpect.of(line.whole("bootstrap-expect"), targets).stream()
+                .map(small -> Finding.warning(check, small.cause(), small.cure()))
                 .toList();
     }
 

@@ -256,6 +256,11 @@ public final class ClusterMembership implements Formation, AutoCloseable {
     }
 
     @Override
+    public void listed(Roll roll) {
+        founding.listed(roll);
+    }
+
+    @Override
     public void tick() {
         founding.tick();
     }
@@ -410,8 +415,7 @@ public final class ClusterMembership implements Formation, AutoCloseable {
     }
 
     private Answer consent(Greeting from, Question.Consent question) {
-        var who = new Identity(from.member().id(), from.member().incarnation());
-        var objection = founding.consent(who, question.attempt(), question.sought());
+        var objection = founding.consent(from, question.attempt(), question.sought());
         return objection.isEmpty() ? new Answer.Done() : new Answer.Refused(objection.get());
     }
 

@@ -6,21 +6,20 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.rqlite.store.founding.Identity;
 
-/// The consent of all nodes that answer, which a node seeks before it proposes to found a cluster (I7).
+/// The consent of the listed nodes, which a node seeks before it proposes to found a cluster (I7).
 ///
 /// Foundings without a common member do not see each other: of six nodes with one command line and
 /// `-bootstrap-expect 3`, three and three could each found a cluster. And of four, several could promise themselves to
-/// different foundings and wait for each other. But their lists have nodes in common, and each of those consents to one
-/// node at a time, itself included.
+/// different foundings and wait for each other. So each node consents to one node at a time, itself included.
 ///
-/// In memory, and for seconds: it covers the time until the first promise is on a disk, for who is bound by a founding
-/// consents to no other. Not thread-safe: under the founding lock. Times are of one monotonic clock.
+/// Of two nodes that ask each other, one at most proposes, however long anything takes. A node holds its own consent
+/// from before it asks until its promise is on its disk, and consents to nobody while that binds it. If it gives way
+/// before, its attempt is void. Only the consent given to another node ends by time, since that node may have died; who
+/// wants to propose after that must still ask that node itself.
+///
+/// In memory. Not thread-safe: under the founding lock. Times are of one monotonic clock.
 final class Consent {
-    /// How long all answers together may take.
-    static final Duration ANSWERS_MAX = Duration.ofSeconds(1);
-
-    private static final Duration USED_MAX = ANSWERS_MAX.plus(ANSWERS_MAX);
-    private static final Duration HELD_MAX = USED_MAX.plus(ANSWERS_MAX); // longer than anybody uses it
+    private static final Duration HELD_MAX = Duration.ofSeconds(3);
 
     private final Identity self;
     private Optional<Holder> holder = Optional.empty();
@@ -32,11 +31,7 @@ final class Consent {
     /// @param attempt of that node
     /// @param since when it was given
     /// @param complete whether it is this node, and all others have consented
-    private record Holder(Identity who, long attempt, Duration since, boolean complete) {
-        boolean isPast(Duration now, Duration max) {
-            return now.minus(since).compareTo(max) >= 0;
-        }
-    }
+    private record Holder(Identity who, long attempt, Duration since, boolean complete) {}
 
     Consent(Identity self) {
         this.self = self;
@@ -46,8 +41,7 @@ final class Consent {
     ///
     /// @return who has it; empty if it was given
     Optional<Identity> give(Duration now, Identity who, long attempt) {
-        var other = holder.filter(held -> !held.isPast(now, HELD_MAX))
-                .filter(held -> !held.who().equals(who) && !givesWay(held, who));
+        var other = holder(now).filter(held -> !held.who().equals(who) && !givesWay(held, who));
         if (other.isEmpty()) holder = Optional.of(new Holder(who, attempt, now, false));
         return other.map(Holder::who);
     }
@@ -61,7 +55,7 @@ final class Consent {
     ///
     /// @return the attempt; empty if one is under way, or this node has consented to another
     OptionalLong seek(Duration now) {
-        if (holder.filter(held -> !held.isPast(now, HELD_MAX)).isPresent()) return OptionalLong.empty();
+        if (holder(now).isPresent()) return OptionalLong.empty();
         holder = Optional.of(new Holder(self, ++attempts, now, false));
         return OptionalLong.of(attempts);
     }
@@ -70,16 +64,20 @@ final class Consent {
     ///
     /// @param consented whether nobody objected
     /// @return whether this node may propose now
-    boolean answered(Duration now, long attempt, boolean consented) {
+    boolean answered(long attempt, boolean consented) {
         if (!consented || !holds(self, attempt)) return false; // it may have given way
         holder = holder.map(held -> new Holder(self, attempt, held.since(), true));
-        return mayPropose(now);
+        return true;
     }
 
     /// Whether this node has the consent of all.
-    boolean mayPropose(Duration now) {
-        return holder.filter(held -> held.complete() && !held.isPast(now, USED_MAX))
-                .isPresent();
+    boolean mayPropose() {
+        return holder.filter(Holder::complete).isPresent();
+    }
+
+    private Optional<Holder> holder(Duration now) {
+        return holder.filter(
+                held -> held.who().equals(self) || now.minus(held.since()).compareTo(HELD_MAX) < 0);
     }
 
     private boolean holds(Identity who, long attempt) {

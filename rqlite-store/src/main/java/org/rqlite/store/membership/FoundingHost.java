@@ -5,11 +5,13 @@ import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import org.rqlite.api.Formation.Roll;
 import org.rqlite.api.Halt;
 import org.rqlite.store.founding.Candidate;
 import org.rqlite.store.founding.Effect;
@@ -25,6 +27,7 @@ import org.rqlite.store.founding.FoundingWait;
 import org.rqlite.store.founding.Identity;
 import org.rqlite.store.founding.Plan;
 import org.rqlite.store.founding.RecordedNodes;
+import org.rqlite.store.peer.Greeting;
 import org.rqlite.store.wait.HaltLatch;
 
 /// Carries out what this node's [Founding] decides (F1-F6).
@@ -44,6 +47,7 @@ public final class FoundingHost implements AutoCloseable {
     private final RecordedNodes recorded; // guarded by lock
     private final Effects effects; // under the lock
     private Optional<String> objection = Optional.empty(); // guarded by lock: of the last time consent was sought
+    private String warned = ""; // guarded by lock: the last line about nodes that do not answer
     private boolean counted; // guarded by lock: whether the expected count was reached
     private volatile boolean closed; // by a halt, or under the lock
 
@@ -81,9 +85,9 @@ public final class FoundingHost implements AutoCloseable {
         /// Sends one; what the other node answers goes to `host.told`.
         void send(Candidate to, FoundingMessage message, FoundingHost host);
 
-        /// Seeks the consent of these nodes; whether all that answer give it goes to `host.consented`, and then they
-        /// get it back.
-        void seekConsent(long attempt, List<String> addresses, FoundingHost host);
+        /// Seeks the consent of some nodes; their answers go to `host.consented` in any case, and then they get it
+        /// back.
+        void seekConsent(long attempt, Canvass canvass, FoundingHost host);
     }
 
     /// Takes up where the disk says, and makes up for effects that a crash kept from being carried out (F6).
@@ -149,6 +153,11 @@ public final class FoundingHost implements AutoCloseable {
         });
     }
 
+    /// Takes down what a look at this node's list has shown.
+    void listed(Roll roll) {
+        parts.listed().note(roll);
+    }
+
     /// Takes a step by time.
     void tick() {
         open(false, () -> {
@@ -160,11 +169,12 @@ public final class FoundingHost implements AutoCloseable {
 
     /// Gives this node's consent to a founding, or takes it back (I7).
     ///
-    /// @param who is about to propose one
+    /// @param from is about to propose one
     /// @param attempt of that node, counted in its process
     /// @param sought whether it seeks the consent, or needs it no more
     /// @return what stands against it, for people; empty if nothing does
-    Optional<String> consent(Identity who, long attempt, boolean sought) {
+    Optional<String> consent(Greeting from, long attempt, boolean sought) {
+        var who = new Identity(from.member().id(), from.member().incarnation());
         return open(Optional.of("the node is stopping"), () -> {
             if (!sought) {
                 consent.end(who, attempt);
@@ -174,20 +184,23 @@ public final class FoundingHost implements AutoCloseable {
                 return self.cluster().map(cluster -> "this node belongs to cluster " + cluster);
             var bound = founding.waiting().stream().map(FoundingWait::line).findFirst();
             if (bound.isPresent()) return bound;
-            return consent.give(parts.clock().get(), who, attempt)
-                    .map(other -> "node " + other.id() + " is about to found a cluster");
+            var holder = consent.give(parts.clock().get(), who, attempt);
+            if (holder.isEmpty()) parts.listed().noteSeeker(from);
+            return holder.map(other -> "node " + other.id() + " is about to found a cluster");
         });
     }
 
     /// All nodes whose consent was sought have answered, or had their time.
     ///
     /// @param attempt that this node made
-    /// @param objected what stands against it, for people; empty if none objected
-    void consented(long attempt, Optional<String> objected) {
+    /// @param canvass who was asked
+    /// @param answers as for [Canvass#objection]
+    void consented(long attempt, Canvass canvass, Map<String, Optional<String>> answers) {
         open(false, () -> {
             var now = parts.clock().get();
-            objection = objected;
-            if (consent.answered(now, attempt, objected.isEmpty())) {
+            objection = canvass.objection(answers);
+            canvass.silence(answers).ifPresent(this::warn);
+            if (consent.answered(attempt, objection.isEmpty())) {
                 var _ = carryOut(pace.tick(now, facts(), recorded));
             } else {
                 pace.standBack();
@@ -257,16 +270,22 @@ public final class FoundingHost implements AutoCloseable {
 
     /// Whether all have consented; if it is not known yet, they are asked, and the founding is begun by their answer.
     private boolean mayPropose() {
-        var now = parts.clock().get();
-        if (consent.mayPropose(now)) return true;
+        if (consent.mayPropose()) return true;
         if (facts().otherCluster().isPresent()) return false;
-        consent.seek(now).ifPresent(attempt -> {
-            var others = parts.listed().addresses().stream()
-                    .filter(address -> !address.equals(self.member().raftAddress()))
-                    .toList();
-            parts.post().seekConsent(attempt, others, this);
-        });
+        var canvass = parts.listed().canvass(self.member(), self.expect());
+        var obstacle = canvass.obstacle();
+        if (obstacle.isPresent()) {
+            objection = obstacle;
+            warn(obstacle.get());
+            return false;
+        }
+        consent.seek(parts.clock().get()).ifPresent(attempt -> parts.post().seekConsent(attempt, canvass, this));
         return false;
+    }
+
+    private void warn(String line) {
+        if (!line.equals(warned)) LOG.log(Level.WARNING, () -> line);
+        warned = line;
     }
 
     private Facts facts() {

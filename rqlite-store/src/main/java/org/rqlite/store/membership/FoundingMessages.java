@@ -3,12 +3,11 @@ package org.rqlite.store.membership;
 
 import java.lang.System.Logger.Level;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import org.rqlite.store.founding.Candidate;
 import org.rqlite.store.founding.FoundingMessage;
 import org.rqlite.store.founding.Identity;
@@ -22,6 +21,7 @@ import org.rqlite.store.peer.Question;
 final class FoundingMessages implements FoundingHost.Post {
     private static final System.Logger LOG = System.getLogger(FoundingMessages.class.getName());
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration GRACE = Duration.ofSeconds(1); // for a call that outlives its own deadline
     private static final int UNDER_WAY_MAX = 256; // (I9)
 
     private final PeerClient client;
@@ -44,26 +44,32 @@ final class FoundingMessages implements FoundingHost.Post {
     }
 
     @Override
-    public void seekConsent(long attempt, List<String> addresses, FoundingHost host) {
-        var objection = new AtomicReference<>(Optional.<String>empty());
-        var answers = addresses.stream()
-                .map(address -> client.asking(address, new Question.Consent(attempt, true), Consent.ANSWERS_MAX)
-                        .orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS) // whatever becomes of the call
-                        .handle((heard, _) -> { // who does not answer cannot object
-                            if (heard != null && heard.answer() instanceof Answer.Refused(var reason)) {
-                                objection.set(Optional.of("waiting for the consent of the node at " + address
-                                        + " to found a cluster, which says: " + reason));
-                            }
+    public void seekConsent(long attempt, Canvass canvass, FoundingHost host) {
+        var answers = new ConcurrentHashMap<String, Optional<String>>();
+        var patience = canvass.patience();
+        var calls = canvass.addresses().stream()
+                .map(address -> client.asking(address, new Question.Consent(attempt, true), patience)
+                        .orTimeout(patience.plus(GRACE).toMillis(), TimeUnit.MILLISECONDS)
+                        .handle((heard, _) -> {
+                            if (heard != null) answers.put(address, objection(heard.answer()));
                             return address;
                         }))
                 .toArray(CompletableFuture<?>[]::new);
         Thread.ofVirtual().name("founding-consent").start(() -> {
-            CompletableFuture.allOf(answers).join();
-            host.consented(attempt, objection.get());
-            for (var address : addresses) {
-                var _ = client.asking(address, new Question.Consent(attempt, false), Consent.ANSWERS_MAX);
+            CompletableFuture.allOf(calls).join();
+            host.consented(attempt, canvass, answers);
+            for (var address : canvass.addresses()) {
+                var _ = client.asking(address, new Question.Consent(attempt, false), patience);
             }
         });
+    }
+
+    private static Optional<String> objection(Answer answer) {
+        return switch (answer) {
+            case Answer.Done _ -> Optional.empty();
+            case Answer.Refused(var reason) -> Optional.of(reason);
+            case Answer other -> Optional.of(other.toString());
+        };
     }
 
     private void deliver(Candidate to, FoundingMessage message, FoundingHost host) {

@@ -5,6 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import org.rqlite.api.Formation.Roll;
+import org.rqlite.engine.log.ReplicatedRecord.Member;
 import org.rqlite.store.peer.Greeting;
 
 /// The nodes on this node's list, as they last answered (I7).
@@ -16,6 +19,7 @@ final class ListedNodes {
     private static final int NODES_MAX = 1024; // (I10)
 
     private final Map<String, Greeting> answered = new TreeMap<>(); // guarded by this; by node id
+    private Roll roll = new Roll(0, List.of(), List.of()); // guarded by this
     private String hopeless = ""; // guarded by this
 
     /// Takes down what a node answered that this one was told of. Who merely calls does not count: it may be left
@@ -33,13 +37,31 @@ final class ListedNodes {
         hopeless = why;
     }
 
-    /// Where the nodes are that have answered.
+    /// Takes down a node that has got this node's consent: it may found a cluster with it, and be on no list here yet.
+    synchronized void noteSeeker(Greeting from) {
+        if (!answered.containsKey(from.member().id())) note(from);
+    }
+
+    /// Takes down what a look at the list has shown.
+    synchronized void note(Roll latest) {
+        roll = latest;
+    }
+
+    /// Whose consent a founding takes. A node that has ever answered is among them, even if it has stopped since.
     ///
-    /// @return their advertised addresses
-    synchronized List<String> addresses() {
-        return answered.values().stream()
-                .map(from -> from.member().raftAddress())
+    /// @param self this node
+    /// @param expect its flag `-bootstrap-expect`
+    synchronized Canvass canvass(Member self, int expect) {
+        var others = answered.values().stream()
+                .map(Greeting::member)
+                .filter(member -> !member.id().equals(self.id()))
+                .map(Member::raftAddress)
                 .toList();
+        var unanimous = Roll.allowsTwoFoundings(expect, Math.max(roll.size(), others.size() + 1));
+        var addresses = new TreeSet<>(others);
+        if (unanimous) addresses.addAll(roll.answering());
+        addresses.remove(self.raftAddress());
+        return new Canvass(List.copyOf(addresses), unanimous, roll.stalled());
     }
 
     /// What to wait for instead of founding a cluster.

@@ -37,15 +37,17 @@ class ConsentTest {
     }
 
     @Test
-    void whoHasThatOfAllMayProposeForTwoSeconds() {
+    void i7AnAttemptHoldsTheOwnConsentHoweverLongItTakes() {
         var attempt = consent.seek(at(0)).orElseThrow();
-        assertThat(consent.seek(at(100))).isEmpty();
-        assertThat(consent.mayPropose(at(100))).isFalse();
+        assertThat(consent.seek(at(60_000))).isEmpty();
+        assertThat(consent.give(at(60_000), HIGHER, 1)).contains(SELF);
+        assertThat(consent.mayPropose()).isFalse();
 
-        assertThat(consent.answered(at(200), attempt, true)).isTrue();
+        assertThat(consent.answered(attempt, true)).isTrue();
+        assertThat(consent.mayPropose()).isTrue();
 
-        assertThat(consent.mayPropose(at(1_999))).isTrue();
-        assertThat(consent.mayPropose(at(2_000))).isFalse();
+        consent.end(SELF, attempt);
+        assertThat(consent.mayPropose()).isFalse();
     }
 
     @Test
@@ -55,13 +57,13 @@ class ConsentTest {
         assertThat(consent.give(at(1), HIGHER, 1)).contains(SELF);
         assertThat(consent.give(at(1), LOWER, 1)).isEmpty();
 
-        assertThat(consent.answered(at(2), attempt, true)).isFalse();
-        assertThat(consent.mayPropose(at(2))).isFalse();
+        assertThat(consent.answered(attempt, true)).isFalse();
+        assertThat(consent.mayPropose()).isFalse();
     }
 
     @Test
     void whoHasThatOfAllGivesWayToNobody() {
-        consent.answered(at(0), consent.seek(at(0)).orElseThrow(), true);
+        consent.answered(consent.seek(at(0)).orElseThrow(), true);
 
         assertThat(consent.give(at(1), LOWER, 1)).contains(SELF);
     }

@@ -16,6 +16,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rqlite.api.Formation.Roll;
 import org.rqlite.store.disk.NodeFile;
 import org.rqlite.store.founding.FoundingMessage;
 import org.rqlite.store.founding.FoundingPace;
@@ -61,13 +62,40 @@ class FoundingHostTest {
         node(1).host().tick();
         node(4).host().tick(); // has heard of five and six, and of no founding
         assertThat(node(4).host().objection())
-                .hasValueSatisfying(reason -> assertThat(reason).startsWith("this node promised to found cluster "));
+                .hasValueSatisfying(
+                        reason -> assertThat(reason).contains("says: this node promised to found cluster "));
         FoundingNode.deliver(nodes, _ -> true);
         node(4).host().tick();
         FoundingNode.deliver(nodes, _ -> true);
 
         assertThat(node(1).group.cluster()).isPresent();
         assertThat(later).allSatisfy(node -> assertThat(node.group.cluster()).isEmpty());
+    }
+
+    @Test
+    void i7AStalledNodeIsWaitedForOnlyIfTheFoundersAreNoMajority() {
+        node(1).host().listed(new Roll(6, List.of(), List.of("n6:1")));
+        node(1).host().tick();
+        assertThat(node(1).letters).isEmpty();
+        assertThat(node(1).host().objection().orElseThrow()).startsWith("waiting for an answer from n6:1, ");
+
+        node(1).host().listed(new Roll(5, List.of("n4:1"), List.of("n5:1")));
+        node(1).host().tick();
+        assertThat(node(1).letters).hasSize(2);
+    }
+
+    @Test
+    void i7ANodeThatHasGotConsentIsAskedInTurnThoughTheListLacksIt() {
+        var early = new FoundingNode("n7", folder.resolve("n7"), 1, clock);
+        early.host().listed(new Roll(1, List.of(), List.of()));
+        early.host().note(early.candidate());
+        assertThat(early.host().consent(node(1).self().greeting(), 1, true)).isEmpty();
+        pass(Duration.ofMinutes(1));
+
+        early.host().tick();
+
+        assertThat(early.group.cluster()).isEmpty();
+        assertThat(early.host().objection().orElseThrow()).startsWith("waiting for an answer from n1:1, ");
     }
 
     @Test

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -27,6 +28,8 @@ final class FoundingNode {
     final Path folder;
     final Deque<Letter> letters = new ArrayDeque<>();
     final List<String> halts = new ArrayList<>();
+    final Deque<Attempt> attempts = new ArrayDeque<>();
+    boolean holdsQuestions; // for consent: they go to `attempts`, and the test asks and answers
     SilentGroup group = new SilentGroup();
     private final ListedNodes listed = new ListedNodes();
     private final List<FoundingNode> others = new ArrayList<>(); // those in `listed`
@@ -34,6 +37,9 @@ final class FoundingNode {
     private final int expect;
     private FoundingHost host;
     private Self self;
+
+    /// Questions for consent that nobody has been asked yet.
+    record Attempt(long number, Canvass canvass) {}
 
     /// A letter under way.
     record Letter(FoundingNode from, Candidate to, FoundingMessage message) {}
@@ -85,16 +91,21 @@ final class FoundingNode {
         }
 
         @Override
-        public void seekConsent(long attempt, List<String> addresses, FoundingHost host) {
+        public void seekConsent(long attempt, Canvass canvass, FoundingHost host) {
+            if (holdsQuestions) {
+                attempts.add(new Attempt(attempt, canvass));
+                return;
+            }
             var asked = others.stream()
-                    .filter(node -> addresses.contains(node.candidate().address()))
+                    .filter(node ->
+                            canvass.addresses().contains(node.candidate().address()))
                     .toList();
-            var objections = asked.stream()
-                    .flatMap(node -> node.host.consent(self.identity(), attempt, true).stream())
-                    .toList();
-            host.consented(attempt, objections.stream().findFirst());
+            var answers = new HashMap<String, Optional<String>>();
+            for (var node : asked)
+                answers.put(node.candidate().address(), node.host.consent(self.greeting(), attempt, true));
+            host.consented(attempt, canvass, answers);
             for (var node : asked) {
-                var _ = node.host.consent(self.identity(), attempt, false);
+                var _ = node.host.consent(self.greeting(), attempt, false);
             }
         }
     }
