@@ -4,7 +4,6 @@ package org.rqlite.it.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
@@ -119,19 +118,8 @@ class PeersFileIT {
 
     /// Gives all nodes the same file, and starts them without `-join`.
     private static void recover(List<TestNode> nodes) throws IOException {
-        var json = nodes.stream()
-                .map(node -> "{\"id\":\"%s\",\"address\":\"%s\"}"
-                        .formatted(node.id(), node.place().advertised()))
-                .collect(Collectors.joining(",", "[", "]"));
-        for (var node : nodes) {
-            Files.writeString(
-                    Files.createDirectories(node.data().resolve("raft")).resolve("peers.json"), json);
-            node.flags(List.of());
-            node.launch();
-        }
-        nodes.forEach(TestNode::awaitReady);
-        for (var node : nodes)
-            assertThat(node.data().resolve("raft/peers.json")).doesNotExist();
+        nodes.forEach(node -> node.flags(List.of()));
+        PeersFile.recover(nodes);
     }
 
     private static String members(TestNode node) {
