@@ -52,6 +52,14 @@ public interface Formation {
     /// @return their ids; empty outside of a cluster; never blocks
     List<String> others();
 
+    /// The cluster from whose log this node's cluster was made by a recovery with `peers.json`. Only the node that made
+    /// it knows, so the other members may be asked, for some seconds at most.
+    ///
+    /// @return empty if there is none, or no member that answers knows of one
+    default Optional<UUID> predecessor() {
+        return Optional.empty();
+    }
+
     /// Names an address at which a member may be now: this node makes itself known there until a leader is known.
     ///
     /// @param raftAddress node-to-node address, `host:port`

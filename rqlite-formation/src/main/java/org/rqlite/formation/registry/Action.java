@@ -35,7 +35,8 @@ sealed interface Action {
     /// @param reason what is waited for, and the cure if that may never come; lower case, no full stop
     record Await(String reason) implements Action {}
 
-    /// Write the key `cluster` again, for ever: it is missing, or holds another's claim, or rubbish (K3).
+    /// Write the key `cluster` again, for ever: it is missing, or holds another's claim, or rubbish (K3), or names the
+    /// cluster from which this one was recovered (K4).
     ///
     /// @param expected what was read
     /// @param reason for the log

@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
@@ -17,6 +19,7 @@ import org.rqlite.api.Peer;
 import org.rqlite.api.disco.CheckAndSet;
 import org.rqlite.api.disco.DiscoveryException;
 import org.rqlite.api.disco.VersionedValue;
+import org.rqlite.formation.join.DeduplicatedLog;
 
 /// Keeps the keys true while the node is a member, on a thread of its own: every member the key `cluster`, the leader
 /// the key `leader` (K2-K4). A registry that is down changes nothing for the cluster; it is made whole once it is back.
@@ -33,9 +36,12 @@ public final class RegistryKeeper implements AutoCloseable {
     private final Backoff backoff;
     private final CountDownLatch closed = new CountDownLatch(1);
     private final Thread thread;
+    private final DeduplicatedLog waits = new DeduplicatedLog(LOG);
     private boolean looked;
     private Optional<VersionedValue> seen = Optional.empty();
     private String failing = "";
+    private Optional<UUID> predecessor = Optional.empty(); // of this node's cluster, once it is known
+    private OptionalLong disputedSinceNanos = OptionalLong.empty(); // while the key names another cluster
 
     private RegistryKeeper(Parts parts, Peer self) {
         this.registry = parts.registry();
@@ -100,7 +106,7 @@ public final class RegistryKeeper implements AutoCloseable {
     /// @return what went wrong; empty if nothing
     private Optional<String> carryOut() {
         if (!(formation.stage() instanceof Stage.Inside inside)) return Optional.empty();
-        return switch (rules.inside(inside.clusterId(), seen)) {
+        return switch (decide(inside.clusterId())) {
             case Action.Keep _ -> {
                 nodeKeys.tend();
                 yield leaderKey.tend();
@@ -111,9 +117,29 @@ public final class RegistryKeeper implements AutoCloseable {
                 closed.countDown(); // in an embedded node the halt returns
                 yield Optional.of(reason);
             }
-            case Action.Claim _, Action.Declare _, Action.Found _, Action.Join _, Action.Settle _, Action.Await _ ->
+            case Action.Await(var reason) -> {
+                waits.log(Level.WARNING, "predecessor", reason);
+                yield Optional.empty();
+            }
+            case Action.Claim _, Action.Declare _, Action.Found _, Action.Join _, Action.Settle _ ->
                 throw new IllegalStateException("not for a member");
         };
+    }
+
+    private Action decide(UUID cluster) {
+        var action = rules.inside(cluster, seen);
+        if (!(action instanceof Action.Stop)) {
+            disputedSinceNanos = OptionalLong.empty();
+            return action;
+        }
+        if (predecessor.isEmpty()) predecessor = formation.predecessor();
+        if (predecessor.isEmpty()) return action;
+        var leader = registry.read(LeaderEntry.KEY);
+        var now = System.nanoTime();
+        if (disputedSinceNanos.isEmpty()) disputedSinceNanos = OptionalLong.of(now);
+        var waited = Duration.ofNanos(now - disputedSinceNanos.getAsLong());
+        return rules.recovered(predecessor.get(), new Keys(seen, leader), waited)
+                .orElse(action);
     }
 
     private Optional<String> restore(Stage.Inside inside, Optional<VersionedValue> expected, String why) {
@@ -121,7 +147,8 @@ public final class RegistryKeeper implements AutoCloseable {
         var entry = new ClusterEntry(inside.clusterId(), mine.founder(), mine.incarnation(), mine.state());
         return switch (registry.setCluster(expected, entry)) {
             case CheckAndSet.Won _ -> {
-                LOG.log(Level.WARNING, why + "; it names cluster " + inside.clusterId() + " again");
+                var when = disputedSinceNanos.isPresent() ? " from now on" : " again";
+                LOG.log(Level.WARNING, why + "; it names cluster " + inside.clusterId() + when);
                 yield Optional.empty();
             }
             case CheckAndSet.Lost _ -> Optional.empty(); // another member was first

@@ -95,6 +95,25 @@ record RegistryRules(Peer self, LoneFounding own, String root) {
         };
     }
 
+    /// What a member does instead of stopping, if the key `cluster` names the cluster that its own was recovered from
+    /// (K4). A leader that keeps its key shows that the old cluster works, and that the recovery was a mistake.
+    ///
+    /// @param predecessor that cluster
+    /// @param keys as read just now
+    /// @param waited how long this process has seen the key name another cluster
+    /// @return empty if the member must stop
+    Optional<Action> recovered(UUID predecessor, Keys keys, Duration waited) {
+        if (keys.clusterEntry()
+                .filter(entry -> entry.clusterId().equals(predecessor))
+                .isEmpty()) return Optional.empty();
+        var named = "the key %s names cluster %s, from which this node's cluster was recovered"
+                .formatted(key(ClusterEntry.KEY), predecessor);
+        if (!isTaken(keys)) return Optional.of(new Action.Restore(keys.cluster(), named));
+        if (waited.compareTo(ABANDONED) >= 0) return Optional.empty();
+        return Optional.of(later("%s: waiting for the key %s to expire; if it is still there after %ds, this node stops"
+                .formatted(named, key(LeaderEntry.KEY), ABANDONED.toSeconds())));
+    }
+
     /// What there is to know of a leader that cannot be joined: key, value and cure.
     String remark(Keys keys) {
         return says(LeaderEntry.KEY, keys.leader()) + "; if that cluster is gone for good, "

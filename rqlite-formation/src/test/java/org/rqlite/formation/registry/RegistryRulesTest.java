@@ -40,6 +40,20 @@ class RegistryRulesTest {
     }
 
     @Test
+    void k4ARecoveredClusterReplacesItsPredecessorUnlessThatKeepsALeader() {
+        var formed = entry(OTHER, ClusterEntry.State.FORMED);
+        var led = keys(formed, leader("n2"));
+
+        assertThat(voter.recovered(OTHER, keys(formed, ""), Duration.ZERO)).containsInstanceOf(Action.Restore.class);
+        assertThat(voter.recovered(OTHER, keys(formed, leader("n1")), Duration.ZERO))
+                .containsInstanceOf(Action.Restore.class);
+        assertThat(voter.recovered(OTHER, led, Duration.ofSeconds(29))).containsInstanceOf(Action.Await.class);
+        assertThat(voter.recovered(OTHER, led, Duration.ofSeconds(30))).isEmpty();
+        assertThat(voter.recovered(new UUID(4, 4), keys(formed, ""), Duration.ZERO))
+                .isEmpty();
+    }
+
+    @Test
     void k3ALeaderThatRegistersMeanwhileEndsAFounding() {
         var keys = keys(entry(OWN, ClusterEntry.State.FOUNDING), leader("n2"));
 

@@ -48,6 +48,7 @@ public final class ClusterMembership implements Formation, AutoCloseable {
     private final FoundingHost founding;
     private final Announcing announcing;
     private final Joining joining;
+    private final Lineage lineage;
     private final Admission admission;
     private final RemovalAndStepDown removals;
     private final RecordKeeper membership;
@@ -76,6 +77,7 @@ public final class ClusterMembership implements Formation, AutoCloseable {
         var majority = new MajorityCheck(self.id(), raft, book, terms);
         var changes = new Changes(raft, majority, split(random));
         this.announcing = new Announcing(self, founding, listed, callers, parts.client());
+        this.lineage = new Lineage(self, book, parts.client());
         this.joining = new Joining(
                 self, founding, book, listed, parts.client(), introductions, () -> knowsLeader() && isMember());
         this.lost = new MissingVoters(self, raft, book, parts.record());
@@ -227,6 +229,11 @@ public final class ClusterMembership implements Formation, AutoCloseable {
                 .distinct()
                 .filter(id -> !id.equals(self.id()))
                 .toList();
+    }
+
+    @Override
+    public Optional<UUID> predecessor() {
+        return lineage.predecessor();
     }
 
     @Override
