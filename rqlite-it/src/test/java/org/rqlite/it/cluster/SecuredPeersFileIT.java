@@ -61,7 +61,7 @@ class SecuredPeersFileIT {
 
     private TestCluster start(int size) throws IOException {
         var locks = Locks.make(folder);
-        return TestCluster.start(ClusterSpec.of(size)
-                .with(Locks.all(locks.auth(), locks.https(), locks.between(Locks.Transport.MUTUAL))));
+        return TestCluster.start(
+                ClusterSpec.of(size).with(Locks.all(locks.https(), locks.anywhere(Locks.Transport.MUTUAL))));
     }
 }

@@ -39,6 +39,7 @@ import org.rqlite.store.wiring.Store;
 record PeersRecovery(Startup startup, List<Peer> listed, Peer self) {
     private static final System.Logger LOG = System.getLogger(PeersRecovery.class.getName());
     private static final Duration ANSWER_MAX = Duration.ofSeconds(5);
+    private static final Duration REMOVAL_MAX = Duration.ofSeconds(15);
     private static final Duration JOINS_MAX = Duration.ofSeconds(30);
 
     /// Recovers, and opens the store.
@@ -164,16 +165,27 @@ record PeersRecovery(Startup startup, List<Peer> listed, Peer self) {
         var _ = cluster.awaitLeader(ANSWER_MAX);
         for (var member : cluster.nodes(ANSWER_MAX)) {
             var id = member.peer().id();
-            if (listed.stream().anyMatch(peer -> peer.id().equals(id))) continue;
+            if (isListed(id)) continue;
             var advice =
                     "node " + id + " is not listed in peers.json but stays a member, remove it with DELETE /remove: ";
             try {
                 if (member.reachable()) LOG.log(Level.WARNING, advice + "it is running");
                 else cluster.remove(id, JOINS_MAX);
             } catch (DatabaseException e) {
-                LOG.log(Level.WARNING, advice + e.getMessage());
+                if (!isRemovedByLeader(cluster, id)) LOG.log(Level.WARNING, advice + e.getMessage());
             }
         }
+    }
+
+    /// The user of `-join-as` may not remove members. But a leader that has the same file does it, and needs no user.
+    private boolean isRemovedByLeader(Cluster cluster, String id) {
+        var another = cluster.leader().map(Peer::id).filter(leader -> !leader.equals(self.id()) && isListed(leader));
+        if (another.isEmpty()) return false;
+        return Polling.until(() -> cluster.members().stream().map(Peer::id).noneMatch(id::equals), REMOVAL_MAX);
+    }
+
+    private boolean isListed(String id) {
+        return listed.stream().anyMatch(peer -> peer.id().equals(id));
     }
 
     private void warnOfRoles(Cluster cluster) {
