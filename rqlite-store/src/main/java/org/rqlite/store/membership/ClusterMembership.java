@@ -73,8 +73,7 @@ public final class ClusterMembership implements Formation, AutoCloseable {
                 System::nanoTime);
         this.founding = founding;
         var callers = new Callers(self, introductions);
-        var terms = new Terms(parts.client(), book, self::cluster, parts.record());
-        var majority = new MajorityCheck(self.id(), raft, book, terms);
+        var majority = MajorityCheck.of(parts);
         var changes = new Changes(raft, majority, split(random));
         this.announcing = new Announcing(self, founding, listed, callers, parts.client());
         this.lineage = new Lineage(self, book, parts.client());

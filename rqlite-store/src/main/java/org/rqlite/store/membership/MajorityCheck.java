@@ -23,6 +23,11 @@ import org.rqlite.store.wait.Polling;
 record MajorityCheck(String self, RaftNode raft, AddressBook book, TermAsker terms) {
     private static final Duration ANSWER_MAX = Duration.ofSeconds(3);
 
+    static MajorityCheck of(ClusterMembership.Parts parts) {
+        var terms = new Terms(parts.client(), parts.book(), parts.self()::cluster, parts.record());
+        return new MajorityCheck(parts.self().id(), parts.raft(), parts.book(), terms);
+    }
+
     /// Why a node must not be removed now.
     ///
     /// @return cause and cure; empty if it may be
