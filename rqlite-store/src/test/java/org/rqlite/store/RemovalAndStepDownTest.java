@@ -76,7 +76,7 @@ class RemovalAndStepDownTest {
         var silent = other(leader);
         cluster.isolate(silent);
 
-        // first it is only silent, then it also lacks the entry of the first attempt
+        // first it is only silent, then it also lacks a write
         for (var attempt = 0; attempt < 2; attempt++) {
             var start = System.nanoTime();
             assertThatThrownBy(() -> leader.store().services().cluster().stepDown(Optional.of(silent.id), WAIT))
@@ -85,6 +85,7 @@ class RemovalAndStepDownTest {
                             "node %s does not answer or lags behind, so node %s stays the leader",
                             silent.id, leader.id);
             assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(3));
+            leader.execute("INSERT INTO t VALUES(1)");
         }
     }
 

@@ -28,6 +28,11 @@ final class Appenders {
         Optional.ofNullable(byFollower.get(follower)).ifPresent(CommitAppender::tell);
     }
 
+    /// Sends a follower its next heartbeat now. On the leader; else nothing happens.
+    void sendHeartbeat(String follower) {
+        Optional.ofNullable(byFollower.get(follower)).ifPresent(CommitAppender::triggerHeartbeat);
+    }
+
     LogAppender of(RaftServer.Division division, LeaderState leader, FollowerInfo follower) {
         confirmations.forget(follower.getId().toString());
         var appender = new CommitAppender(division, leader, follower, commitAfter, confirmations);

@@ -16,7 +16,7 @@ import org.rqlite.store.wait.Polling;
 
 /// Hands leadership over (Ongaro §3.10) to a voter that has just shown that it keeps up. Ratis would wait for any other
 /// until the time is over, and take no write meanwhile. On the leader; any thread; blocks.
-record HandOver(RaftConfig config, Proposer proposer, StateMachine apply, MembershipChanges changes) {
+record HandOver(RaftConfig config, Proposer proposer, StateMachine apply, Appenders appenders, MembershipChanges changes) {
     private static final Duration IN_FLIGHT_MAX = Duration.ofSeconds(1);
 
     /// As [RaftNode#transferTo].
@@ -50,8 +50,7 @@ record HandOver(RaftConfig config, Proposer proposer, StateMachine apply, Member
         var patience = Collections.min(List.of(timeout, times.heartbeatTimeout().plus(times.electionTimeout())));
         var begun = System.nanoTime();
         var last = group.lastEntry().map(TermIndex::index).orElse(-1L);
-        // An entry that changes nothing. Ratis learns how far a follower is from its answers to entries alone.
-        apply.applied().record().ifPresent(record -> proposer.propose(new Entry.LevelRaised(record.featureLevel())));
+        ask(group, candidates);
         Polling.until(
                 () -> !group.division().getInfo().isLeader()
                         || keepingUp(group, candidates, last, begun).isPresent(),
@@ -64,6 +63,16 @@ record HandOver(RaftConfig config, Proposer proposer, StateMachine apply, Member
                 Kind.REFUSED,
                 "%s does not answer or lags behind, so node %s stays the leader: see /nodes, and try again later"
                         .formatted(who, config.nodeId()));
+    }
+
+    /// Ratis learns how far a follower is from its answers to entries alone. So it does not know that of one that has
+    /// restarted while nothing was written.
+    private void ask(Group group, List<String> candidates) {
+        candidates.forEach(appenders::sendHeartbeat);
+        if (Followers.of(group.division()).stream().allMatch(follower -> follower.matchIndex() >= 0)) return;
+        apply.applied()
+                .record()
+                .ifPresent(record -> proposer.propose(new Entry.LevelRaised(record.featureLevel()))); // changes nothing
     }
 
     /// Of the candidates that have an entry and have answered since a moment, the one with the longest log.

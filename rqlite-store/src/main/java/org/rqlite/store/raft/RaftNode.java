@@ -342,7 +342,7 @@ public final class RaftNode implements AutoCloseable {
     /// @param timeout longest wait
     /// @throws MembershipException if it did not come about
     public void transferTo(Optional<String> successor, Duration timeout) throws MembershipException {
-        new HandOver(config, proposer, apply, changes).to(successor, leading(), timeout);
+        new HandOver(config, proposer, apply, appenders, changes).to(successor, leading(), timeout);
     }
 
     /// Tells a follower at once how far the log is committed, if it does not know: somebody there waits for it.
