@@ -136,6 +136,14 @@ public final class AddressBook {
                 .map(Heard::raftAddress);
     }
 
+    /// The data directory that an id stands for.
+    ///
+    /// @param id of a node
+    /// @return empty if the record has no such member
+    public Optional<UUID> incarnationOf(String id) {
+        return recorded(id).map(Member::incarnation);
+    }
+
     /// A member as it stands now: what it said itself, or else the record.
     ///
     /// @param recorded as the record has it

@@ -43,6 +43,9 @@ final class Wire {
     static final Metadata.Key<byte[]> GREETING =
             Metadata.Key.of("rqlite-greeting-bin", Metadata.BINARY_BYTE_MARSHALLER);
 
+    /// The incarnation for which a call of Ratis is meant, as text; absent if the caller does not know it.
+    static final Metadata.Key<String> ADDRESSEE = Metadata.Key.of("rqlite-addressee", Metadata.ASCII_STRING_MARSHALLER);
+
     /// Why nothing was done, a [Refusal].
     static final Metadata.Key<byte[]> REFUSAL = Metadata.Key.of("rqlite-refusal-bin", Metadata.BINARY_BYTE_MARSHALLER);
 

@@ -9,14 +9,17 @@ import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
 import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.apache.ratis.thirdparty.io.grpc.Status;
+import org.rqlite.store.peer.RaftGreetings;
 
-/// Shows each request for a vote to [TransitionVotes] before Ratis gets it.
+/// Shows each request for a vote to [TransitionVotes] before Ratis gets it, unless the request may be meant for an
+/// earlier incarnation of this node (S1).
 record TransitionVoteCalls(TransitionVotes votes) implements ServerInterceptor {
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
         var ratis = next.startCall(call, headers);
-        if (!RaftCallFilter.VOTE.equals(call.getMethodDescriptor().getFullMethodName())) return ratis;
+        var isVote = RaftCallFilter.VOTE.equals(call.getMethodDescriptor().getFullMethodName());
+        if (!isVote || !RaftGreetings.namesAddressee(headers)) return ratis;
         return new SimpleForwardingServerCallListener<>(ratis) {
             private boolean answered; // one thread at a time, by gRPC's rule
 

@@ -69,7 +69,7 @@ record ConsensusParts(
             copies.beforeStart(around.route(), around.opening());
             var peers = new RaftNode.Peers(
                     service::install,
-                    new RaftGreetings(self::greeting, book::accepts),
+                    new RaftGreetings(self::greeting, book::incarnationOf, book::accepts),
                     id -> book.addressOf(id).map(around.route()),
                     new SnapshotPull(client, book::addressOf, self::cluster, parts.folder()).with(changes),
                     around.security().dialing());
