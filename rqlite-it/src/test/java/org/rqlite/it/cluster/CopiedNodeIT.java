@@ -97,6 +97,7 @@ class CopiedNodeIT {
         formAndCopy();
         var original = originals.getLast();
         var copy = copies.getLast();
+        restart(original);
         original.pause();
         copy.launch();
         Eventually.await(STALL_AND_START, copy::told, copy::ready);
@@ -129,11 +130,29 @@ class CopiedNodeIT {
 
     @Tag("full")
     @Test
+    void s23AnOldMachineThatStartsAgainDoesNotStopTheClusterThatHasMoved() {
+        formAndCopy();
+        originals.forEach(TestNode::crash);
+        var moved = copies.getFirst();
+        moved.launch().awaitLog("failed to join").crash(); // its start counter is ahead of the old machine's
+        copies.forEach(TestNode::launch);
+        copies.forEach(TestNode::awaitReady);
+
+        originals.getFirst().launch();
+
+        moved.awaitLog("another process runs as node 1 at " + originals.getFirst().raft());
+        assertServes(copies);
+    }
+
+    @Tag("full")
+    @Test
     void s23ACopyThatAdvertisesTheAddressOfItsMemberStops() {
         formAndCopy();
+        var original = originals.getFirst();
         var copy = copies.getFirst();
+        restart(original);
 
-        copy.launchWith("-raft-adv-addr", originals.getFirst().raft());
+        copy.launchWith("-raft-adv-addr", original.raft(), "-http-adv-addr", original.api());
 
         assertThat(copy.awaitExit()).as(copy.told()).isEqualTo(OTHER_CLUSTER);
         assertServes(originals);
@@ -157,7 +176,7 @@ class CopiedNodeIT {
 
         originals.subList(0, 2).forEach(TestNode::launch);
         originals.subList(0, 2).forEach(TestNode::awaitReady);
-        originals.getLast().start().awaitLog("is ignored: it runs on a copy of that node's data directory");
+        originals.getLast().start().awaitLog("is ignored: one of them runs on a copy");
 
         assertServes(originals);
         staging.getFirst()
@@ -189,6 +208,12 @@ class CopiedNodeIT {
         originals.forEach(TestNode::pause);
         for (var n = 0; n < 3; n++) copy(originals.get(n), copies.get(n));
         originals.forEach(TestNode::resume);
+    }
+
+    /// Its start counter then equals the one that its copy gets.
+    private static void restart(TestNode original) {
+        assertThat(original.terminate()).isZero();
+        original.start();
     }
 
     private static List<TestNode> listed(List<TestNode> nodes) {

@@ -354,6 +354,7 @@ public final class ClusterMembership implements Formation, AutoCloseable {
         return switch (question) {
             case Question.Join(var voter) -> Optional.of(admission.answer(from, voter));
             case Question.Wishes _ -> Optional.of(new Answer.WishesAre(self.wishes()));
+            case Question.Uptime _ -> Optional.of(copies.uptime());
             case Question.Notify _ -> Optional.of(announcing.heard(from));
             case Question.Consent consent -> Optional.of(consent(from, consent));
             case Question.Hello hello -> comeback.refusal(from).or(() -> Optional.of(hello(hello)));

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -45,13 +46,13 @@ public final class CopyCheck {
     private final PeerClient client;
     private final Halt halt;
     private final Optional<String> former; // where the data directory was, if it has come here with this start
+    private final long startNanos = System.nanoTime();
     private final AtomicBoolean asking = new AtomicBoolean();
     private volatile Optional<String> reported = Optional.empty(); // where other members say that this node is
     private volatile boolean wasLed; // this process has known a leader
     private volatile boolean closed;
-    private volatile boolean sawEarlierStart; // in the last round
     private volatile boolean hasWarned;
-    private long nextNanos = System.nanoTime() + SEEKING.toNanos(); // by the watch's thread alone
+    private long nextNanos = startNanos + SEEKING.toNanos(); // by the watch's thread alone
 
     /// A check that asks nobody yet.
     ///
@@ -102,6 +103,11 @@ public final class CopyCheck {
         }
     }
 
+    /// What this process tells its twin.
+    Answer.UptimeIs uptime() {
+        return new Answer.UptimeIs(startNanos, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos));
+    }
+
     /// Takes what a member has answered to this node's HELLO.
     void heard(Heard heard) {
         if (wasLed || !(heard.answer() instanceof Answer.Known(var known))) return;
@@ -141,38 +147,50 @@ public final class CopyCheck {
                 .filter(address -> twinAt(address).isPresent())
                 .findFirst()
                 .or(() -> reported.filter(
-                        address -> twinAt(address).filter(CopyCheck::hasLeader).isPresent()))
+                        address -> twinAt(address).filter(Twin::hasLeader).isPresent()))
                 .filter(_ -> !wasLed);
     }
 
-    /// A working member gives way only to a process that ran before the data directory was copied. One that was started
-    /// on an old backup looks the same, but has stopped itself by the next round.
+    /// A working member gives way only to a process that was running when this one started. One that is younger may be
+    /// the old machine of a real move.
     private Optional<String> originalOfMember() {
         var twin = former.flatMap(this::twinAt);
-        var isEarlierStart = twin.filter(
-                        heard -> heard.from().starts() < self.greeting().starts())
-                .isPresent();
-        var isConfirmed = isEarlierStart && sawEarlierStart;
-        sawEarlierStart = isEarlierStart;
-        if (twin.isPresent() && !isEarlierStart && !hasWarned) {
+        if (twin.filter(Twin::isOlder).isPresent()) return former;
+        if (twin.isPresent() && !hasWarned) {
             hasWarned = true;
             LOG.log(
                     Level.WARNING,
-                    () ->
-                            "another process runs as node %s at %s, the former address of this node: stop the one that is a copy"
-                                    .formatted(self.id(), former.orElseThrow()));
+                    () -> "another process runs as node %s at %s, the former address of this node: stop the one that is a copy"
+                            .formatted(self.id(), former.orElseThrow()));
         }
-        return former.filter(_ -> isConfirmed);
+        return Optional.empty();
     }
 
-    private Optional<Heard> twinAt(String address) {
+    /// @param isOlder whether it has run for longer than this process; false if it does not say
+    private record Twin(boolean hasLeader, boolean isOlder) {}
+
+    /// The address may lead to this very process.
+    private Optional<Twin> twinAt(String address) {
+        var meta = ask(address, new Question.Meta());
+        if (meta.isEmpty()) return Optional.empty();
+        var there = meta.get().from();
+        var uptime = ask(address, new Question.Uptime())
+                .flatMap(heard -> heard.answer() instanceof Answer.UptimeIs told ? Optional.of(told) : Optional.empty());
+        var isThisProcess = there.member().equals(self.member())
+                && there.starts() == self.greeting().starts()
+                && uptime.filter(told -> told.process() != startNanos).isEmpty();
+        if (isThisProcess) return Optional.empty();
+        return Optional.of(new Twin(
+                meta.get().answer() instanceof Answer.Meta state && state.leader().isPresent(),
+                uptime.filter(told -> told.millis() > uptime().millis()).isPresent()));
+    }
+
+    /// Empty unless the answer comes with this node's identity.
+    private Optional<Heard> ask(String address, Question question) {
         try {
-            var heard = client.ask(address, new Question.Meta(), MoveCheck.ANSWER_MAX);
-            var there = heard.from();
-            var isThisProcess = there.member().equals(self.member())
-                    && there.starts() == self.greeting().starts();
-            var isOfThisCluster = there.cluster().equals(self.cluster());
-            return Optional.of(heard).filter(_ -> isSelf(there.member()) && isOfThisCluster && !isThisProcess);
+            return Optional.of(client.ask(address, question, MoveCheck.ANSWER_MAX))
+                    .filter(heard -> isSelf(heard.from().member())
+                            && heard.from().cluster().equals(self.cluster()));
         } catch (PeerException _) {
             return Optional.empty();
         }
@@ -182,15 +200,10 @@ public final class CopyCheck {
         return members.voters().size() + members.learners().size() > 1;
     }
 
-    private static boolean hasLeader(Heard heard) {
-        return heard.answer() instanceof Answer.Meta meta && meta.leader().isPresent();
-    }
-
     private void stop(String original) {
         if (closed) return;
         try {
-            var why = mark(original);
-            halt.halt(Halt.Reason.OTHER_CLUSTER, why, new DataFolderException(why));
+            halt.halt(Halt.Reason.OTHER_CLUSTER, mark(original), new DataFolderException("this node is a copy"));
         } catch (IOException e) {
             halt.halt(Halt.Reason.DISK, "cannot mark the data directory as a copy of the one at " + original, e);
         }

@@ -56,7 +56,7 @@ public final class MoveCheck implements AddressBook.Moves {
             LOG.log(
                     Level.WARNING,
                     () ->
-                            "node %s still answers at %s, so the node at %s is ignored: it runs on a copy of that node's data directory"
+                            "node %s still answers at %s, so the process at %s is ignored: one of them runs on a copy of the other's data directory"
                                     .formatted(move.who().id(), move.from(), move.to()));
         }
         return false;

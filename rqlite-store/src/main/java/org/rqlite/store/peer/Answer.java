@@ -64,6 +64,12 @@ public sealed interface Answer {
     /// @param reserveBytes that it keeps free for upkeep; 0 for none
     record RoomIs(long freeBytes, long reserveBytes) implements Answer {}
 
+    /// The node's process.
+    ///
+    /// @param process a number that tells it from other processes of the same node
+    /// @param millis since it has opened its store
+    record UptimeIs(long process, long millis) implements Answer {}
+
     /// What the flags of a node ask of the replicated record.
     ///
     /// @param wishes by the name of the section that each concerns

@@ -45,6 +45,7 @@ final class MessageCodec {
     private static final int CANCEL_OWN = 20;
     private static final int WISHES = 21;
     private static final int CHANGES = 22;
+    private static final int UPTIME = 23;
 
     // answers
     private static final int META_IS = 1;
@@ -63,6 +64,7 @@ final class MessageCodec {
     private static final int LOG_IS = 14;
     private static final int WISHES_ARE = 15;
     private static final int CHANGES_ARE = 16;
+    private static final int UPTIME_IS = 17;
 
     private MessageCodec() {}
 
@@ -75,6 +77,7 @@ final class MessageCodec {
             case Question.Term(var cluster) -> message(TERM, out -> out.putUuid(cluster));
             case Question.ReadIndex(var cluster) -> message(READ_INDEX, out -> out.putUuid(cluster));
             case Question.Log _ -> message(LOG, _ -> {});
+            case Question.Uptime _ -> message(UPTIME, _ -> {});
             case Question.Wishes _ -> message(WISHES, _ -> {});
             case Question.Changes(var after, var offset) ->
                 message(CHANGES, out -> {
@@ -130,6 +133,7 @@ final class MessageCodec {
             case CANCEL_OWN -> new Question.CancelOwn(ForwardCodec.getKey(in));
             case CANCEL -> new Question.Cancel(in.getText());
             case LOG -> new Question.Log();
+            case UPTIME -> new Question.Uptime();
             case WISHES -> new Question.Wishes();
             case CHANGES -> new Question.Changes(in.getSigned(), in.getSigned());
             case ROOM -> new Question.Room();
@@ -166,6 +170,7 @@ final class MessageCodec {
                     out.putSigned(free);
                     out.putSigned(reserve);
                 });
+            case Answer.UptimeIs uptime -> message(UPTIME_IS, out -> putUptime(out, uptime));
             case Answer.WishesAre(var wishes) -> message(WISHES_ARE, wishes::put);
             case Answer.ChangesAre changes -> message(CHANGES_ARE, out -> putChanges(out, changes));
             case Answer.PieceIs(var piece) -> message(PIECE_IS, out -> VerificationCodec.put(out, piece));
@@ -197,6 +202,7 @@ final class MessageCodec {
             case TERM_IS -> new Answer.TermIs(in.getFlag(), in.getSigned());
             case READ_INDEX_IS -> new Answer.ReadIndexIs(in.getSigned());
             case LOG_IS -> new Answer.LogIs(getLogEnd(in), getLogEnd(in), in.getFlag());
+            case UPTIME_IS -> new Answer.UptimeIs(in.getSigned(), in.getSigned());
             case WISHES_ARE -> new Answer.WishesAre(Sections.get(in));
             case CHANGES_ARE ->
                 new Answer.ChangesAre(in.getSigned(), in.getSigned(), in.getSigned(), Bytes.copyOf(in.getRun()));
@@ -218,6 +224,11 @@ final class MessageCodec {
         out.put(kind);
         fields.accept(out);
         return out.toArray();
+    }
+
+    private static void putUptime(ByteWriter out, Answer.UptimeIs uptime) {
+        out.putSigned(uptime.process());
+        out.putSigned(uptime.millis());
     }
 
     private static void putMeta(ByteWriter out, Answer.Meta meta) {

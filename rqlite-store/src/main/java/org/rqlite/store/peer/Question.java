@@ -59,6 +59,9 @@ public sealed interface Question {
     /// What do your flags ask of the record? Answered by [Answer.WishesAre]. Known from feature level 4.
     record Wishes() implements Question {}
 
+    /// Which process are you, and how long have you run? Answered by [Answer.UptimeIs]. Known from feature level 5.
+    record Uptime() implements Question {}
+
     /// Send me a piece of your first change file that has an entry after an index. Answered by
     /// [Answer.ChangesAre], or by [Answer.Done] if there is none. Known from feature level 4.
     ///

@@ -70,7 +70,7 @@ final class PeerCounters {
 
     void asked(Question question) {
         var counter = switch (question) {
-            case Question.Meta _, Question.Log _, Question.Wishes _ -> metas;
+            case Question.Meta _, Question.Log _, Question.Wishes _, Question.Uptime _ -> metas;
             case Question.Join _ -> joins;
             case Question.Notify _ -> notifies;
             case Question.Remove _ -> removes;

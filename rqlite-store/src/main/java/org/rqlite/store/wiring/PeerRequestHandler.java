@@ -219,6 +219,7 @@ final class PeerRequestHandler implements PeerHandler {
                     Question.Consent _,
                     Question.Hello _,
                     Question.Wishes _,
+                    Question.Uptime _,
                     Question.Found _,
                     Question.Remove _,
                     Question.StepDown _ -> throw new IllegalStateException("not answered: " + question);
