@@ -45,7 +45,8 @@ public final class Channels implements AutoCloseable {
     /// @param route the address to dial for an address
     Channels(PeerLimits limits, UnaryOperator<String> route, PeerSecurity security) {
         this(route, security::dialing, builder -> {
-            new KeepAlive(limits.keepAlive(), limits.keepAlive().dividedBy(2)).applyTo(builder);
+            var timeout = Duration.ofMillis(limits.keepAlive().toMillis() / 2);
+            new KeepAlive(limits.keepAlive(), timeout).applyTo(builder);
             builder.directExecutor(); // our listeners only pass on
         });
     }
