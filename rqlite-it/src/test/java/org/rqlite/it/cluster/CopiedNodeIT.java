@@ -140,7 +140,8 @@ class CopiedNodeIT {
 
         originals.getFirst().launch();
 
-        moved.awaitLog("another process runs as node 1 at " + originals.getFirst().raft());
+        moved.awaitLog(
+                "another process runs as node 1 at " + originals.getFirst().raft());
         assertServes(copies);
     }
 

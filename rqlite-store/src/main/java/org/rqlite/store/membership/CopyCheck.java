@@ -160,8 +160,9 @@ public final class CopyCheck {
             hasWarned = true;
             LOG.log(
                     Level.WARNING,
-                    () -> "another process runs as node %s at %s, the former address of this node: stop the one that is a copy"
-                            .formatted(self.id(), former.orElseThrow()));
+                    () ->
+                            "another process runs as node %s at %s, the former address of this node: stop the one that is a copy"
+                                    .formatted(self.id(), former.orElseThrow()));
         }
         return Optional.empty();
     }
@@ -175,13 +176,15 @@ public final class CopyCheck {
         if (meta.isEmpty()) return Optional.empty();
         var there = meta.get().from();
         var uptime = ask(address, new Question.Uptime())
-                .flatMap(heard -> heard.answer() instanceof Answer.UptimeIs told ? Optional.of(told) : Optional.empty());
+                .flatMap(
+                        heard -> heard.answer() instanceof Answer.UptimeIs told ? Optional.of(told) : Optional.empty());
         var isThisProcess = there.member().equals(self.member())
                 && there.starts() == self.greeting().starts()
                 && uptime.filter(told -> told.process() != startNanos).isEmpty();
         if (isThisProcess) return Optional.empty();
         return Optional.of(new Twin(
-                meta.get().answer() instanceof Answer.Meta state && state.leader().isPresent(),
+                meta.get().answer() instanceof Answer.Meta state
+                        && state.leader().isPresent(),
                 uptime.filter(told -> told.millis() > uptime().millis()).isPresent()));
     }
 

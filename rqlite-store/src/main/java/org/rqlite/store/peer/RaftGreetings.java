@@ -22,7 +22,8 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.rqlite.engine.log.EntryFormatException;
 
 /// Says with each of Ratis's calls who speaks and who is meant, and refuses a call that has either wrong. Ratis's own
-/// messages name nodes by id alone, which a copy (S23) and a later incarnation (S1) share. Earlier releases send neither
+/// messages name nodes by id alone, which a copy (S23) and a later incarnation (S1) share. Earlier releases send
+/// neither
 /// header, and ignore both.
 ///
 /// @param self this node as it stands now; must not block
@@ -44,8 +45,12 @@ public record RaftGreetings(
     public <Q, A> ClientCall<Q, A> interceptCall(MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
         var greeting = self.get();
         var node = greeting.member();
-        // A newcomer that has caught up in part may find its id among the voters, where it means an earlier incarnation.
-        if (incarnationOf.apply(node.id()).filter(not(node.incarnation()::equals)).isPresent())
+        // A newcomer that has caught up in part may find its id among the voters, where it means an earlier
+        // incarnation.
+        if (incarnationOf
+                .apply(node.id())
+                .filter(not(node.incarnation()::equals))
+                .isPresent())
             throw Status.UNAVAILABLE
                     .withDescription("this node has not joined yet")
                     .asRuntimeException();

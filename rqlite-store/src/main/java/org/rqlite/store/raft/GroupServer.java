@@ -242,8 +242,7 @@ final class GroupServer implements AutoCloseable {
     }
 
     /// Ratis logs an error for each message that meets a division that is closing. So the filter refuses them, and
-    /// those
-    /// that it has let pass are waited for.
+    /// those that it has let pass are waited for.
     private void hearNoMore() {
         filter.groupIs(Optional.empty());
         try {

@@ -16,7 +16,8 @@ import org.rqlite.store.wait.Polling;
 
 /// Hands leadership over (Ongaro §3.10) to a voter that has just shown that it keeps up. Ratis would wait for any other
 /// until the time is over, and take no write meanwhile. On the leader; any thread; blocks.
-record HandOver(RaftConfig config, Proposer proposer, StateMachine apply, Appenders appenders, MembershipChanges changes) {
+record HandOver(
+        RaftConfig config, Proposer proposer, StateMachine apply, Appenders appenders, MembershipChanges changes) {
     private static final Duration IN_FLIGHT_MAX = Duration.ofSeconds(1);
 
     /// As [RaftNode#transferTo].

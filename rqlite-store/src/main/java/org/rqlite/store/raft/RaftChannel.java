@@ -22,7 +22,6 @@ import org.rqlite.store.peer.PeerException;
 /// Carries the calls of one of Ratis's channels to where its node is now, on a connection of ours. Any thread.
 ///
 /// Ratis builds its channels without keep-alives or a short limit on connecting, and lets nobody add them.
-/// them.
 final class RaftChannel extends Channel implements AutoCloseable {
     private final String nodeId;
     private final Supplier<Optional<String>> address;

@@ -10,7 +10,8 @@ import org.rqlite.store.snapshot.SnapshotFetcher;
 /// The parts of a node that knows no other node.
 public final class NoPeers {
     public static final NodeService SERVICE = _ -> {};
-    public static final RaftGreetings GREETINGS = new RaftGreetings(Greeting::stranger, _ -> Optional.of(Greeting.stranger().member().incarnation()), _ -> true);
+    public static final RaftGreetings GREETINGS = new RaftGreetings(
+            Greeting::stranger, _ -> Optional.of(Greeting.stranger().member().incarnation()), _ -> true);
     public static final SnapshotFetcher FETCHER = (leader, _) -> {
         throw new IOException("no way to pull a snapshot from " + leader);
     };
