@@ -38,6 +38,7 @@ class EarlierIncarnationTest {
                                     .anyMatch(node -> node.store().formation().knowsLeader()),
                             Duration.ofSeconds(8)))
                     .isFalse();
+            assertThat(others.getFirst().store().formation().isMember()).isFalse(); // so it goes on joining
             leader.open();
             assertThat(cluster.awaitLeader()).isNotSameAs(others.getFirst());
         }

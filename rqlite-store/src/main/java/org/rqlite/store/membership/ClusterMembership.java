@@ -192,7 +192,9 @@ public final class ClusterMembership implements Formation, AutoCloseable {
 
     @Override
     public boolean isMember() {
-        return raft.members().isSettled(self.id());
+        // while a newcomer catches up, its id among the voters may mean an earlier incarnation (S1)
+        return raft.members().isSettled(self.id())
+                && book.incarnationOf(self.id()).stream().allMatch(self.member().incarnation()::equals);
     }
 
     @Override
