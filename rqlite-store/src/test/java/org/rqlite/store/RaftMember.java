@@ -42,6 +42,7 @@ import org.rqlite.store.disk.DatabaseFolder;
 import org.rqlite.store.disk.FaultPoints;
 import org.rqlite.store.disk.LogFolder;
 import org.rqlite.store.disk.Recovered;
+import org.rqlite.store.peer.RaftGreetings;
 import org.rqlite.store.propose.Committed;
 import org.rqlite.store.raft.LocalRaftState;
 import org.rqlite.store.raft.NoPeers;
@@ -59,6 +60,7 @@ final class RaftMember {
     final String id;
     final int port = Ports.free();
     final List<String> halts = new CopyOnWriteArrayList<>();
+    RaftGreetings greetings = NoPeers.GREETINGS;
     FaultPoints faults = FaultPoints.NONE;
     volatile boolean fetches = true; // whether snapshots can be pulled
     final AtomicInteger fetched = new AtomicInteger(); // how many were
@@ -93,11 +95,7 @@ final class RaftMember {
             var engine = SqliteEngine.open(EngineConfig.of(databaseFolder.databaseFile()), state);
             var database = new StubbornDatabase(new SqliteDatabase(engine, databaseFolder));
             var peers = new RaftNode.Peers(
-                    NoPeers.SERVICE,
-                    NoPeers.GREETINGS,
-                    peer -> cluster.address(id, peer),
-                    this::fetch,
-                    Optional.empty());
+                    NoPeers.SERVICE, greetings, peer -> cluster.address(id, peer), this::fetch, Optional.empty());
             var counters = new RaftCounters(new Metrics());
             var node = RaftNode.start(
                     new RaftNode.Parts(

@@ -31,7 +31,7 @@ public final class AddressBook {
     private final Supplier<Optional<ReplicatedRecord>> record;
     private final Moves moves;
     private final Map<Identity, Heard> heard = new HashMap<>(); // guarded by this
-    private volatile Runnable moved = () -> {};
+    private volatile Runnable changed = () -> {};
 
     /// An empty book.
     ///
@@ -62,9 +62,14 @@ public final class AddressBook {
         void check(Move move, Runnable accept);
     }
 
-    /// Says who is told when a check has given a member a new address.
-    void whenMoved(Runnable listener) {
-        moved = listener;
+    /// Says who saves the addresses and passes them on.
+    void whenChanged(Runnable listener) {
+        changed = listener;
+    }
+
+    /// Has the addresses saved and passed on; may block on the disk.
+    void publish() {
+        changed.run();
     }
 
     /// What is known of one node.
@@ -243,7 +248,7 @@ public final class AddressBook {
             if (!addressOfMember(move.who()).equals(Optional.of(move.from()))) return; // the check is out of date
             write(move.who(), starts, move.to(), apiUrl, greeting);
         }
-        moved.run();
+        publish();
     }
 
     private void write(Identity who, long starts, String raftAddress, String apiUrl, Optional<Greeting> greeting) {

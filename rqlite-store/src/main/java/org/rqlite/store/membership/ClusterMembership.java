@@ -99,7 +99,7 @@ public final class ClusterMembership implements Formation, AutoCloseable {
         this.comeback = new Comeback(parts, this::joinThrough);
         this.addresses = new AddressFile(self.dataFolder());
         this.copies = parts.copies();
-        book.whenMoved(this::addressesChanged);
+        book.whenChanged(this::addressesChanged);
         this.greeter = new Greeter(
                         self,
                         book,

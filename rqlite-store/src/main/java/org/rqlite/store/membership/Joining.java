@@ -109,6 +109,7 @@ final class Joining {
         var denied = founding.admit(cluster);
         if (denied.isPresent()) return new JoinOutcome.Refused(denied.get());
         book.note(from);
+        book.publish(); // the part of the log that a crash leaves may name no other member
         var added = ask(leader, deadline);
         return added.isPresent() ? added.get() : joined(cluster, deadline);
     }

@@ -8,6 +8,9 @@ import org.rqlite.store.apply.CountedDatabase;
 import org.rqlite.store.apply.DatabaseCounters;
 import org.rqlite.store.apply.SqliteDatabase;
 import org.rqlite.store.change.ChangeTransfer;
+import org.rqlite.store.damage.Damage;
+import org.rqlite.store.damage.DamagedFolderException;
+import org.rqlite.store.damage.KnownCluster;
 import org.rqlite.store.disk.DatabaseFolder;
 import org.rqlite.store.membership.AddressBook;
 import org.rqlite.store.membership.CopyCheck;
@@ -56,7 +59,7 @@ record ConsensusParts(
         var self = parts.self();
         var applied = new AppliedState(parts.recovered(), parts.changes());
         var state = new LocalRaftState(self.id(), applied);
-        var logged = new LoggedRecord(config.dataFolder().resolve("raft"), self::cluster, applied);
+        var logged = logged(config, self, applied);
         var handler = new PeerRequestHandler(self, config.identity().version(), new PeerCounters(around.metrics()));
         var limits = PeerLimits.of(config.host().memoryBytes());
         var client = PeerClient.open(self::greeting, limits, around.route(), around.security())
@@ -101,6 +104,20 @@ record ConsensusParts(
             client.close();
             throw e;
         }
+    }
+
+    /// A log in which this node's id means an earlier incarnation is the beginning of the cluster's, which came during
+    /// a
+    /// join. Ratis would take the node for that voter, and as the only one it would elect itself (S1).
+    private static LoggedRecord logged(StoreConfig config, Self self, AppliedState applied) throws IOException {
+        var logged = new LoggedRecord(config.dataFolder().resolve("raft"), self::cluster, applied);
+        var isEarlier = logged.current()
+                .flatMap(record -> record.member(self.id()))
+                .filter(member -> !member.incarnation().equals(self.member().incarnation()))
+                .isPresent();
+        if (!isEarlier) return logged;
+        throw new DamagedFolderException(
+                new Damage("the join of this node was interrupted before it had caught up", KnownCluster.of(config)));
     }
 
     private static void followLog(LoggedRecord logged, RaftNode raft) {
